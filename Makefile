@@ -113,7 +113,7 @@ mutants: ## change the code that decides one place at a time, and name each chan
 coverage: ## tell how many of all lines the tests reach, and name each line of the core that none does
 	rustup component add llvm-tools-preview
 	tools=$$(.ci/tools cargo-llvm-cov); export PATH="$$tools:$$PATH" FIREBREAK_CASES="$${FIREBREAK_CASES:-10000}"; \
-	cargo llvm-cov --locked --lib --bins --test main --no-report; \
+	cargo llvm-cov --locked --lib --bins --test main --no-report --no-fail-fast; \
 	cargo llvm-cov report --ignore-filename-regex '/src/(server|cli)/' --show-missing-lines; \
 	echo "server and cli included:"; cargo llvm-cov report | tail -n 1
 
