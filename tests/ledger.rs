@@ -90,6 +90,8 @@ struct Memory {
     away: Mutex<bool>,
     /// Whether whoever asks for all of them next is never answered.
     silent: Mutex<bool>,
+    /// How long it takes to read one.
+    slow: Option<Duration>,
 }
 
 impl Memory {
@@ -137,6 +139,9 @@ impl Store for Memory {
     fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>> {
         Box::pin(async move {
             Self::travel().await;
+            if let Some(takes) = self.slow {
+                tokio::time::sleep(takes).await;
+            }
             self.is_away()?;
             let found = self.pages().remove(name);
             Ok(found.map_or_else(Page::default, page))
@@ -260,6 +265,26 @@ async fn a_dry_run_reads_and_never_writes() {
     let verdict = admit(&ledgers, &view, &dry("dry"), now()).await;
     assert_eq!(word(&verdict), "MinHealthyBreached");
     assert_eq!(store.pages(), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn dry_runs_wait_for_nobody_and_keep_nobody_waiting() {
+    let store = Arc::new(Memory {
+        slow: Some(Duration::from_millis(200)),
+        ..Memory::default()
+    });
+    let (ledgers, view) = (Ledgers::new(store.clone()), view(PODS, &[]));
+    let dry = Request {
+        dry_run: true,
+        ..create("dry", "dry")
+    };
+    let real = create("real", "real");
+    let all = std::iter::repeat_n(&dry, 100).chain([&real]);
+    let asked = all.map(|it| admit(&ledgers, &view, it, now()));
+    for verdict in futures::future::join_all(asked).await {
+        assert!(allowed(&verdict), "{}", verdict.explain());
+    }
+    assert_eq!(store.holders(), ["real"]);
 }
 
 #[tokio::test]

@@ -116,7 +116,12 @@ impl Ledgers {
         admitted: Admitted<'_>,
         claim: &Claim,
     ) -> Result<(Verdict, Vec<Reservation>), Refused> {
-        let _turn = self.turn(claim).await;
+        // A dry run writes nothing, so that it collides with nobody: a pipeline may send hundreds at once.
+        let _turn = if admitted.request.dry_run {
+            Vec::new()
+        } else {
+            self.turn(claim).await
+        };
         for attempt in 0..TRIES {
             if attempt > 0 {
                 tokio::time::sleep(PAUSE.mul_f64(fastrand::f64())).await;
