@@ -42,6 +42,8 @@ struct Store {
     removals: Vec<Value>,
     /// What is refused with this status: writes to paths that end so.
     refuses: Option<(&'static str, u16)>,
+    /// For which reasons, where it is the guard that refuses.
+    reasons: &'static [&'static str],
     /// When all runs were asked for, and how many times more that fails.
     looks: Vec<Instant>,
     failing: usize,
@@ -267,7 +269,7 @@ impl Store {
         }
         let refused = self.refuses.filter(|_| *method != Method::GET);
         if let Some((_, status)) = refused.filter(|(end, _)| path.ends_with(end)) {
-            return failure(status);
+            return denial(status, self.reasons);
         }
         if is_mislabelled(body) {
             return failure(422);
@@ -431,6 +433,12 @@ fn failure(code: u16) -> (StatusCode, Value) {
     let body = json!({"apiVersion": "v1", "kind": "Status", "status": "Failure", "message": "no",
         "reason": reason, "code": code});
     (StatusCode::from_u16(code).unwrap(), body)
+}
+
+fn denial(code: u16, reasons: &[&str]) -> (StatusCode, Value) {
+    let (status, mut body) = failure(code);
+    body["details"]["causes"] = reasons.iter().map(|it| json!({"reason": it})).collect();
+    (status, body)
 }
 
 /// A clock that goes with the time of the test.
@@ -1347,4 +1355,68 @@ async fn what_is_promised_to_a_run_is_kept_until_its_pods_are_back_or_awaited_no
             () = carried_out => {}
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_guard_that_could_not_judge_is_asked_again_and_one_that_denies_is_not() {
+    for (reasons, ends) in [
+        (&["ReservationFailed"][..], "DryRun"),
+        (&["InventoryUnavailable"], "DryRun"),
+        (&["PolicyInvalid", "InventoryUnavailable"], "Denied"),
+        (&["MinHealthyBreached"], "Denied"),
+        (&[], "Denied"),
+    ] {
+        let (world, clock) = (World::new(&template()), clock());
+        world.run(&json!({"experiment": "drill", "dryRun": true}));
+        world.store().refuses = Some(("/podchaos", 403));
+        world.store().reasons = reasons;
+        let scheduler = world.scheduler(&clock);
+        lead(&scheduler, Duration::from_secs(30), || false).await;
+        world.store().refuses = None;
+        lead(&scheduler, LONG, || world.phase() == "Closed").await;
+        let status = &world.get(RUN).unwrap()["status"];
+        assert_eq!(status["reason"], ends, "{reasons:?}: {status}");
+    }
+}
+
+/// How a run ends for which no ledger can be written for so long, and how many pods it has deleted.
+async fn without_ledgers(lasts: Duration) -> (Value, usize) {
+    let (world, clock) = (protected(), clock());
+    world.store().refuses = Some(("/blastledgers", 500));
+    let scheduler = world.scheduler(&clock);
+    lead(&scheduler, lasts, || world.phase() == "Closed").await;
+    assert_eq!(world.deleted(), 0);
+    world.store().refuses = None;
+    lead(&scheduler, LONG, || world.phase() == "Closed").await;
+    (world.get(RUN).unwrap()["status"].clone(), world.deleted())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_run_waits_for_a_ledger_that_is_away_and_says_so_where_it_stays_away() {
+    let (status, deleted) = without_ledgers(Duration::from_secs(30)).await;
+    assert_eq!(
+        (&status["outcome"], deleted),
+        (&json!("Passed"), 1),
+        "{status}"
+    );
+    let (status, deleted) = without_ledgers(LONG).await;
+    assert_eq!(
+        (&status["reason"], deleted),
+        (&json!("NotReserved"), 0),
+        "{status}"
+    );
+    let message = status["message"].as_str().unwrap();
+    assert!(message.contains("failed: the ledger"), "{message}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_run_that_waits_for_slow_answers_puts_off_no_look_at_others() {
+    let (world, clock) = (World::new(&native()), clock());
+    world.run(&json!({"experiment": "drill"}));
+    world.store().slow = Some("/experimentruns/drill-now");
+    lead(&world.scheduler(&clock), LONG, || world.phase() == "Closed").await;
+    assert_eq!((world.phase().as_str(), world.deleted()), ("Closed", 1));
+    let store = world.store();
+    let longest = store.looks.windows(2).map(|it| it[1] - it[0]).max();
+    assert!(longest < Some(Duration::from_secs(4)), "{longest:?}");
 }

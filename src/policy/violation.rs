@@ -103,6 +103,9 @@ reasons! {
 }
 
 impl Reason {
+    /// Those that say nothing of the request, only that it cannot be judged just now: it is worth asking again.
+    pub const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
+
     /// Whether it refuses without asking any policy, so that no exemption lifts it.
     #[must_use]
     pub fn needs_no_policy(self) -> bool {

@@ -32,7 +32,7 @@ pub struct Observed {
     pub put_back: Vec<Sight<bool>>,
     /// Whether it left anything behind elsewhere: objects that bear its label.
     pub leftovers: Sight<bool>,
-    /// Why the last try to inject it came to nothing, if it did; a phrase.
+    /// Why the last try to reserve its victims, or to inject it, came to nothing, if it did; a phrase.
     pub uninjected: Option<String>,
     /// What was chosen for it, and what its chaos object is to be. Asked for in the phase `Reserving` alone.
     pub chosen: Option<Result<Chosen, Refused>>,

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::active::{AGAIN, is_put_back};
 use super::members::{drift, hit, risen, targets};
-use super::reserving::unfit;
+use super::reserving::{unfit, with_last_try};
 use super::turn::Turn;
 use crate::policy::spec::values::Moment;
 use crate::schedule::effect::Effect;
@@ -106,14 +106,6 @@ fn may_begin(turn: &mut Turn<'_>) -> bool {
         (None, _) => turn.wait(LOOK),
     }
     false
-}
-
-/// This, with what the last try met: the guard may refuse now what it let pass when that was only tried.
-fn with_last_try(turn: &Turn<'_>, what: &str) -> String {
-    match &turn.seen.uninjected {
-        Some(why) => format!("{what}. The last try failed: {why}"),
-        None => what.to_owned(),
-    }
 }
 
 fn by_object(turn: &mut Turn<'_>, object: &ChaosObject) {

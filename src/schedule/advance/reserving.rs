@@ -36,12 +36,21 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     let is_open = turn.run.status.pinned.is_none();
     let refused = is_open && matches!(turn.seen.chosen, Some(Err(_)));
     if late && !refused {
-        return turn.skip("NotReserved", "nothing could be promised to it in time");
+        let why = with_last_try(turn, "nothing could be promised to it in time");
+        return turn.skip("NotReserved", &why);
     }
     if is_open {
         choose(turn, late);
     } else {
         promise(turn);
+    }
+}
+
+/// This, with what the last try met: the guard may refuse now what it let pass when that was only tried.
+pub(super) fn with_last_try(turn: &Turn<'_>, what: &str) -> String {
+    match &turn.seen.uninjected {
+        Some(why) => format!("{what}. The last try failed: {why}"),
+        None => what.to_owned(),
     }
 }
 

@@ -7,11 +7,13 @@ use kube::api::{
     ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams,
     Preconditions, PropagationPolicy,
 };
+use kube::core::Status;
 use kube::{Api, Client};
 use serde_json::Value;
 use tokio::time::timeout;
 
 use crate::object::{Object, ObjectRef};
+use crate::policy::Reason;
 use crate::policy::spec::GROUP;
 use crate::schedule::observed::{Refusal, Refused};
 use crate::server::registration::resources::of_kind;
@@ -47,7 +49,7 @@ pub(in crate::server) enum Failure {
         /// What it said.
         message: String,
     },
-    /// Nobody answered, or not in words that are understood.
+    /// Nobody answered, or not in words that are understood, or only that there is no verdict just now.
     Silent(String),
 }
 
@@ -117,6 +119,9 @@ pub(in crate::server) async fn ask<T>(
 ) -> Result<T, Failure> {
     match timeout(WAIT, request).await {
         Ok(Ok(answer)) => Ok(answer),
+        Ok(Err(kube::Error::Api(status))) if is_unjudged(&status) => {
+            Err(Failure::Silent(status.message.clone()))
+        }
         Ok(Err(kube::Error::Api(status))) => Err(Failure::Refused {
             code: status.code,
             message: status.message.clone(),
@@ -124,6 +129,13 @@ pub(in crate::server) async fn ask<T>(
         Ok(Err(error)) => Err(Failure::Silent(error.to_string())),
         Err(_) => Err(Failure::Silent(format!("no answer within {WAIT:?}"))),
     }
+}
+
+/// Whether the guard has refused only because it could not judge. It does so with the status of any other denial.
+fn is_unjudged(status: &Status) -> bool {
+    let is_transient = |word: &str| Reason::TRANSIENT.iter().any(|it| it.name() == word);
+    let causes = status.details.as_ref().map_or(&[][..], |it| &it.causes);
+    !causes.is_empty() && causes.iter().all(|it| is_transient(&it.reason))
 }
 
 /// The API server, for objects of any kind that is known.

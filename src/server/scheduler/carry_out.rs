@@ -20,7 +20,7 @@ impl Scheduler {
     /// Does what is asked for. What does not work is asked for again at the next look.
     pub(super) async fn carry_out(&self, open: &Open, effect: &Effect) {
         let done = Box::pin(self.done(open, effect)).await;
-        if hits(effect) {
+        if hits(effect) || *effect == Effect::Reserve {
             self.note_try(&open.run.uid, &done);
         }
         if let Err(failure) = done {
@@ -29,7 +29,7 @@ impl Scheduler {
         }
     }
 
-    /// Remembers why nothing was injected, for the run to say so if that stays the last word.
+    /// Remembers why nothing was reserved or injected, for the run to say so if that stays the last word.
     fn note_try(&self, uid: &str, tried: &Result<(), Failure>) {
         match tried {
             Ok(()) => self.uninjected.forget(uid),
@@ -51,8 +51,8 @@ impl Scheduler {
             Effect::Reserve => {
                 let now = (self.now)();
                 let view = self.outlook.view(now);
-                self.promises.reserve(open, &view, now).await;
-                Ok(())
+                let reserved = self.promises.reserve(open, &view, now).await;
+                reserved.map_err(|refused| Failure::Silent(refused.to_string()))
             }
             Effect::Release => {
                 let released = self.promises.release(open).await;

@@ -9,6 +9,7 @@
 
 // The rounds of a leader and of everybody: ticks become runs, and each run is taken on in turns.
 mod rounds;
+mod due;
 mod ticks;
 mod windows;
 mod history;
@@ -91,7 +92,7 @@ pub struct Scheduler {
     promises: Promises,
     /// Why no backup is made for a run.
     unmade: Refusals,
-    /// Why the last try to inject a fault came to nothing.
+    /// Why the last try to reserve victims, or to inject a fault, came to nothing.
     uninjected: Refusals,
     /// What may be stored of runs.
     unanswered: Unanswered,

@@ -16,6 +16,7 @@ use super::refusals::Refusals;
 use crate::inventory::{GroupId, Inventory};
 use crate::judge::{Decision, Verdict, judge};
 use crate::object::{Object, ObjectRef};
+use crate::policy::{Enforcement, Reason};
 use crate::request::{Request, User};
 use crate::schedule::observed::Promise;
 use crate::schedule::spec::status::PhaseWord;
@@ -88,10 +89,15 @@ impl Promises {
         }
     }
 
-    /// Has what a run is pinned to promised to it.
-    pub(super) async fn reserve(&self, open: &Open, view: &View, now: Timestamp) {
+    /// Has what a run is pinned to promised to it, or notes why it never will be. It fails where that cannot be told yet.
+    pub(super) async fn reserve(
+        &self,
+        open: &Open,
+        view: &View,
+        now: Timestamp,
+    ) -> Result<(), Refused> {
         let Some(object) = held(open) else {
-            return;
+            return Ok(());
         };
         let request = Request::create(object, User::named(&self.account));
         let deed = Deed::pinned(open, &self.account);
@@ -112,11 +118,16 @@ impl Promises {
             Decision::Allow | Decision::Warn => self.ledgers.admit(admitted).await,
         };
         if verdict.decision != Decision::Deny {
-            return;
+            return Ok(());
         }
         let why = verdict.violations.iter().map(|it| it.message.clone());
         let why: Vec<String> = why.chain(verdict.warnings.iter().cloned()).collect();
+        let mut denying = verdict.counting(Enforcement::Deny);
+        if denying.all(|it| Reason::TRANSIENT.contains(&it.reason)) {
+            return Err(Refused::Failed(why.join("; ")));
+        }
         self.refused.note(&open.run.uid, why.join("; "));
+        Ok(())
     }
 
     /// Keeps what was promised to a run that injects by itself: nobody sees an object of the name in the ledger, and what

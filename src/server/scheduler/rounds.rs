@@ -4,19 +4,22 @@
 //! changed, when its time has come, and when somebody stops something; what it is then is read anew. Ticks, and what
 //! was left behind, are seen to beside that: however long they take, the next look at runs does not wait for them.
 
-use std::collections::HashMap;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::join_all;
+use futures::StreamExt as _;
+use futures::future::{BoxFuture, join_all};
+use futures::stream::FuturesUnordered;
 use jiff::Timestamp;
 use tokio::sync::watch::{Receiver, Sender, channel};
 use tokio::time::{Instant, sleep, timeout};
 
+use super::due::Due;
 use super::metrics::introduce;
 use super::read::{self, RUN, STOP, Stored};
 use super::stopped::Stops;
-use super::turn::IN_EFFECT;
+use super::turn::{IN_EFFECT, Turned};
 use super::{Scheduler, Who};
 use crate::object::Object;
 use crate::schedule::sanctioned::KIND;
@@ -44,37 +47,6 @@ pub(super) struct Seen {
     begun: Instant,
     pub(super) runs: Vec<Stored>,
     pub(super) stops: Stops,
-}
-
-/// When something is to be looked at next: in which version it was seen, when that was, and when its time has come.
-#[derive(Default)]
-pub(super) struct Due(HashMap<String, (String, Timestamp, Option<Timestamp>)>);
-
-impl Due {
-    /// Whether it has changed, or its time has come. By a clock that was set back since then, that would come too late.
-    pub(super) fn is(&self, uid: &str, version: &str, now: Timestamp) -> bool {
-        self.0.get(uid).is_none_or(|(seen, at, wake)| {
-            seen != version || now < *at || wake.is_some_and(|wake| wake <= now)
-        })
-    }
-
-    pub(super) fn set(
-        &mut self,
-        uid: &str,
-        version: &str,
-        (now, wake): (Timestamp, Option<Timestamp>),
-    ) {
-        let next = (version.to_owned(), now, wake);
-        self.0.insert(uid.to_owned(), next);
-    }
-
-    /// Keeps those that are there. Whose else is forgotten is told.
-    fn keep(&mut self, there: impl Fn(&str) -> bool) -> Vec<String> {
-        let gone = self.0.keys().filter(|uid| !there(uid)).cloned();
-        let gone: Vec<String> = gone.collect();
-        self.0.retain(|uid, _| there(uid));
-        gone
-    }
 }
 
 /// Emergency stops as they were last seen, and when; before they were seen at all, since when it is looked for them.
@@ -138,26 +110,62 @@ impl Scheduler {
             introduce(&experiments, seen);
         }
     }
+}
 
+/// The turns of runs that are under way, one a run at most. They outlast their round where they have to: a run that waits
+/// for slow answers must not keep the fault of another from being watched, or ended.
+#[derive(Default)]
+struct Turns<'a> {
+    /// Each tells the uid of its run, when it was begun, and what came of it.
+    going: FuturesUnordered<BoxFuture<'a, (String, Timestamp, Turned)>>,
+    /// The uids of their runs.
+    of: BTreeSet<String>,
+    due: Due,
+}
+
+impl<'a> Turns<'a> {
     /// Takes those of the runs on whose time has come.
-    async fn take_on(&self, seen: &Seen, due: &mut Due) {
-        let now = (self.now)();
+    fn begin(&mut self, scheduler: &'a Scheduler, seen: &Arc<Seen>) {
+        let now = (scheduler.now)();
         let is_due = |run: &&Stored| {
-            !run.is_over() && due.is(run.uid(), run.version(), now)
+            !run.is_over() && self.due.is(run.uid(), run.version(), now)
                 || stops_some(&seen.stops) && is_live(run)
         };
-        let those: Vec<&Stored> = seen.runs.iter().filter(is_due).collect();
-        let turns = those.iter().map(|run| async {
-            let place = (run.namespace(), run.name());
-            let turn = Box::pin(self.turn(place, &seen.stops, Who::Leader));
-            timeout(TURN, turn).await
-        });
-        let turned = join_all(turns).await;
-        for (run, turned) in those.into_iter().zip(turned) {
-            // What took too long is taken on once more.
-            let (wake, version) = turned.unwrap_or((Some(now), String::new()));
-            due.set(run.uid(), &version, (now, wake));
+        let due = seen.runs.iter().filter(is_due);
+        for run in due.filter(|run| self.of.insert(run.uid().to_owned())) {
+            let [namespace, name, uid] =
+                [run.namespace(), run.name(), run.uid()].map(str::to_owned);
+            let seen = Arc::clone(seen);
+            self.going.push(Box::pin(async move {
+                let turn = scheduler.turn((&namespace, &name), &seen.stops, Who::Leader);
+                let turned = timeout(TURN, turn).await;
+                // What took too long is taken on once more.
+                (uid, now, turned.unwrap_or((Some(now), String::new())))
+            }));
         }
+    }
+
+    /// Goes on with them until none is left. Who stops waiting for that loses none.
+    async fn finish(&mut self) {
+        while let Some((uid, begun, (wake, version))) = self.going.next().await {
+            self.of.remove(&uid);
+            self.due.set(&uid, &version, (begun, wake));
+        }
+    }
+
+    /// Waits for something else, and goes on with them meanwhile.
+    async fn beside<T>(&mut self, other: impl Future<Output = T>) -> T {
+        let mut other = Box::pin(other);
+        tokio::select! {
+            done = &mut other => done,
+            () = self.finish() => other.await,
+        }
+    }
+
+    /// Forgets the runs that are over or gone, and in no turn; their uids.
+    fn forget(&mut self, seen: &Seen) -> Vec<String> {
+        let is_open = |uid: &str| seen.runs.iter().any(|it| it.uid() == uid && !it.is_over());
+        self.due.keep(|uid| self.of.contains(uid) || is_open(uid))
     }
 }
 
@@ -197,13 +205,13 @@ pub(super) async fn lead(scheduler: &Scheduler) {
 /// Takes runs on, and tells what was seen of them.
 async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
     let mut last = LastStops::none();
-    let mut due = Due::default();
+    let mut turns = Turns::default();
     let mut pause = BUSY;
     let mut has_seen = false;
     loop {
-        let Some(seen) = scheduler.seen(&mut last).await else {
+        let Some(seen) = turns.beside(scheduler.seen(&mut last)).await else {
             // Something may be in effect, also of whoever led before: one look that fails does not put off the next.
-            sleep(pause).await;
+            turns.beside(sleep(pause)).await;
             if !has_seen {
                 pause = pause.saturating_mul(2).min(ABSENT);
             }
@@ -212,9 +220,10 @@ async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
         has_seen = true;
         let seen = Arc::new(seen);
         tell.send_replace(Arc::clone(&seen));
-        scheduler.take_on(&seen, &mut due).await;
-        let there = |uid: &str| seen.runs.iter().any(|it| it.uid() == uid && !it.is_over());
-        for uid in due.keep(there) {
+        turns.begin(scheduler, &seen);
+        // The pause begins behind them: who asks to be looked at in a second is due at the next round.
+        drop(timeout(BUSY, turns.finish()).await);
+        for uid in turns.forget(&seen) {
             // Nobody takes it on any more, and nobody may have said yet that its end is stored.
             if let Some(run) = seen.runs.iter().find(|it| it.uid() == uid) {
                 scheduler.catch_up(run);
@@ -227,7 +236,7 @@ async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
             (true, false) => IDLE,
             (true, true) => EMPTY,
         };
-        sleep(pause).await;
+        turns.beside(sleep(pause)).await;
     }
 }
 
@@ -293,24 +302,6 @@ impl Scheduler {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn at(second: i64) -> Timestamp {
-        Timestamp::from_second(second).unwrap()
-    }
-
-    #[test]
-    fn what_is_new_changed_or_has_its_time_is_due() {
-        let mut due = Due::default();
-        assert!(due.is("a", "1", at(0)));
-        due.set("a", "1", (at(5), Some(at(10))));
-        assert!(!due.is("a", "1", at(9)));
-        assert!(due.is("a", "1", at(4)), "the clock was set back");
-        assert!(due.is("a", "1", at(10)) && due.is("a", "2", at(0)));
-        due.set("a", "2", (at(10), None));
-        assert!(!due.is("a", "2", at(1_000)));
-        assert_eq!(due.keep(|_| false), ["a".to_owned()]);
-        assert!(due.is("a", "2", at(0)));
-    }
 
     #[tokio::test(start_paused = true)]
     async fn stops_that_are_out_of_sight_for_too_long_are_not_known() {

@@ -8,10 +8,11 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::api::Failure;
+use super::due::Due;
 use super::history::{failures, last_outcome};
 use super::metrics::count_ticks;
 use super::read::{self, GENERATION, RUN, Stored, own};
-use super::rounds::{Due, Seen};
+use super::rounds::Seen;
 use super::stopped::stopped;
 use super::windows::shut;
 use super::{Scheduler, subject};

@@ -14,6 +14,8 @@ use crate::runs::{LONGEST, recovery, text};
 
 /// How many experiments the library has.
 const SCENARIOS: usize = 69;
+/// How many of those that are only tried wait for each other: all at once are more than a small machine answers in time.
+const TRIED_IN_A_ROW: usize = 3;
 /// For how long others are tried after one that is wrong: each of them could take as long as it may.
 const PATIENCE: Duration = Duration::from_mins(2);
 /// How often it is looked at.
@@ -62,7 +64,8 @@ pub(super) fn does_as_it_says(bed: &Bed, experiments: &[Value]) {
         all_whole || is_first || it["kind"] == "Job"
     });
     assert_eq!(whole.len() + tried.len(), SCENARIOS);
-    let mut wrong = beside_each_other(bed, tried.into_iter().map(|it| vec![(it, true)]));
+    let tried: Vec<Entry> = tried.into_iter().map(|it| (it, true)).collect();
+    let mut wrong = beside_each_other(bed, tried.chunks(TRIED_IN_A_ROW).map(<[Entry]>::to_vec));
     let mut lanes: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for experiment in whole {
         let engine = experiment["metadata"]["labels"][ENGINE].as_str();
