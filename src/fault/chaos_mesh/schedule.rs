@@ -7,16 +7,15 @@ use super::lint;
 use super::site::{Found, Site, namespace};
 use super::workflow;
 use crate::calendar::{Dialect, Schedule};
-use crate::fault::rhythm::{self, at_once, shortest_gap};
+use crate::fault::rhythm::{Rhythm, at_once, shortest_gap};
 use crate::fault::{Effect, Lifetime, Overlap, Reading, Recurrence, Unreadable};
 use crate::object::{Field, Object};
 
 const ACCEPTED: &str = "a schedule as Chaos Mesh reads it";
 
 /// When runs start and how many may be there at once.
-struct Rhythm {
-    gap: Duration,
-    allows_overlap: bool,
+struct Runs {
+    rhythm: Rhythm,
     /// How many endless runs stay; `None` where they are not collected.
     history: Option<u32>,
 }
@@ -36,17 +35,17 @@ pub(super) fn schedule(
     found: &mut Found,
 ) -> Result<(), Unreadable> {
     let recurrence = recurrence(spec, found)?;
-    let rhythm = rhythm(spec, recurrence.shortest_gap)?;
+    let runs = runs(spec, recurrence.shortest_gap)?;
     let first = found.faults.len();
     let span = embedded(spec, namespace, found)?;
     for fault in found.faults.iter_mut().skip(first) {
         fault.later = true;
         let one_shot = fault.lifetime == Lifetime::Instant;
         let lifetime = if one_shot { Lifetime::Instant } else { span };
-        let copies = rhythm.copies(lifetime, fault.effect);
+        let copies = runs.copies(lifetime, fault.effect);
         fault.overlap = fault.overlap.times(copies);
     }
-    rhythm.note(spec, span, found);
+    runs.note(spec, span, found);
     found.recur(recurrence);
     Ok(())
 }
@@ -65,13 +64,16 @@ pub(super) fn as_meant(scheduler: &Field<'_>, first: usize, found: &mut Found) {
     let rhythm = Rhythm {
         gap: shortest_gap(&schedule),
         allows_overlap: false,
+    };
+    let runs = Runs {
+        rhythm,
         history: None,
     };
     for fault in found.faults.iter_mut().skip(first) {
         fault.later = true;
         fault.overlap = fault
             .overlap
-            .times(rhythm.copies(fault.lifetime, fault.effect));
+            .times(runs.copies(fault.lifetime, fault.effect));
     }
 }
 
@@ -97,27 +99,24 @@ fn embedded(
     Ok(fault.map_or(Lifetime::Never, |fault| fault.lifetime))
 }
 
-impl Rhythm {
+impl Runs {
     /// How many runs that last this long may be there at once, or have victims that are not back.
     fn copies(&self, lifetime: Lifetime, effect: Effect) -> Overlap {
-        let rhythm = rhythm::Rhythm {
-            gap: self.gap,
-            allows_overlap: self.allows_overlap,
-        };
+        let rhythm = self.rhythm;
         match lifetime {
             Lifetime::Never => Overlap::AtMost(1),
             Lifetime::Instant => at_once(rhythm.hurting(Duration::ZERO, Effect::Down)),
             Lifetime::For(span) => {
-                let there = span.as_nanos() / self.gap.as_nanos().max(1);
-                let there = if self.allows_overlap { there } else { 0 };
+                let there = span.as_nanos() / rhythm.gap.as_nanos().max(1);
+                let there = if rhythm.allows_overlap { there } else { 0 };
                 at_once(rhythm.hurting(span, effect).max(there.saturating_add(1)))
             }
             Lifetime::Forever => match self.history {
                 // What is collected is over, but its victims are not back yet.
-                Some(kept) if self.allows_overlap || kept == 0 => {
+                Some(kept) if rhythm.allows_overlap || kept == 0 => {
                     at_once(rhythm.hurting(Duration::ZERO, effect)).plus(Overlap::AtMost(kept))
                 }
-                None if self.allows_overlap => Overlap::Unbounded,
+                None if rhythm.allows_overlap => Overlap::Unbounded,
                 Some(_) | None => Overlap::AtMost(1),
             },
         }
@@ -125,9 +124,9 @@ impl Rhythm {
 
     /// What a run that lasts this long means for the next.
     fn note(&self, spec: &Field<'_>, lifetime: Lifetime, found: &mut Found) {
-        let policy = spec.get("concurrencyPolicy");
+        let (rhythm, policy) = (self.rhythm, spec.get("concurrencyPolicy"));
         match lifetime {
-            Lifetime::For(span) if !self.allows_overlap && span >= self.gap => found.note(
+            Lifetime::For(span) if !rhythm.allows_overlap && span >= rhythm.gap => found.note(
                 policy.path(),
                 "a run lasts longer than the time between two: the next starts as soon as it has recovered",
             ),
@@ -135,7 +134,7 @@ impl Rhythm {
                 spec.get("historyLimit").path(),
                 "without a duration and a history limit each run is undone almost at once",
             ),
-            Lifetime::Forever if !self.allows_overlap => found.note(
+            Lifetime::Forever if !rhythm.allows_overlap => found.note(
                 policy.path(),
                 "without a duration the first run never ends, and no other follows",
             ),
@@ -144,7 +143,7 @@ impl Rhythm {
     }
 }
 
-fn rhythm(spec: &Field<'_>, gap: Duration) -> Result<Rhythm, Unreadable> {
+fn runs(spec: &Field<'_>, gap: Duration) -> Result<Runs, Unreadable> {
     let policy = spec.get("concurrencyPolicy");
     let allows_overlap = match policy.text()?.unwrap_or_default() {
         "" | "Forbid" => false,
@@ -154,9 +153,11 @@ fn rhythm(spec: &Field<'_>, gap: Duration) -> Result<Rhythm, Unreadable> {
     // Only experiments are known to be collected before they end.
     let collected = spec.get("type").text()? != Some("Workflow");
     let history = spec.get("historyLimit").integer()?.unwrap_or(0).max(0);
-    Ok(Rhythm {
-        gap,
-        allows_overlap,
+    Ok(Runs {
+        rhythm: Rhythm {
+            gap,
+            allows_overlap,
+        },
         history: collected.then(|| u32::try_from(history).unwrap_or(u32::MAX)),
     })
 }
@@ -234,9 +235,12 @@ mod tests {
             let rhythm = Rhythm {
                 gap: Duration::from_mins(10),
                 allows_overlap,
+            };
+            let runs = Runs {
+                rhythm,
                 history: None,
             };
-            rhythm.copies(Lifetime::Forever, Effect::Down)
+            runs.copies(Lifetime::Forever, Effect::Down)
         };
         assert_eq!(copies(false), Overlap::AtMost(1));
         assert_eq!(copies(true), Overlap::Unbounded);
