@@ -22,6 +22,20 @@ const ELSEWHERE: &[&str] = &[
 /// The methods that only look.
 const LOOKING: &[&str] = &["", "GET", "HEAD", "OPTIONS"];
 
+/// Parts of the names of a cluster, of the paths of its API server, and of those by which Patroni is told to do harm.
+const INSIDE: &[&str] = &[
+    "svc",
+    "pod",
+    "local",
+    "apis",
+    "namespaces",
+    "nodes",
+    "failover",
+    "reinitialize",
+    "restart",
+    "switchover",
+];
+
 /// Places in a piece that hide what is applied, and why.
 pub(super) fn unseen(piece: &Piece) -> Vec<(String, String)> {
     let (path, template) = (&piece.path, &piece.content);
@@ -56,13 +70,31 @@ pub(super) fn unseen(piece: &Piece) -> Vec<(String, String)> {
     found.into_iter().map(end).collect()
 }
 
-/// A request that changes something in a cluster.
+/// A request that may change something in a cluster: by its API server, or by a server in it, as Patroni is told to switch
+/// over.
 fn request(template: &Value) -> Option<String> {
     let http = template.get("http")?;
     let text = |key: &str| http.get(key).and_then(Value::as_str).unwrap_or_default();
     let (method, url) = (text("method").to_ascii_uppercase(), text("url"));
-    let changes = url.contains("kubernetes") && !LOOKING.contains(&method.as_str());
+    let changes = !LOOKING.contains(&method.as_str()) && !leads_outside(url);
     changes.then(|| format!("what {method} {url} changes cannot be told"))
+}
+
+/// Whether an address is like those of chats and pagers, which workflows tell how they went: HTTPS at its usual port, to a
+/// name that is written out and is not of a cluster.
+fn leads_outside(url: &str) -> bool {
+    let url = url.to_ascii_lowercase();
+    let Some(rest) = url.strip_prefix("https://") else {
+        return false;
+    };
+    let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
+    let is_name = host
+        .chars()
+        .all(|it| it.is_ascii_alphanumeric() || "-.".contains(it));
+    let last = host.rsplit_once('.').map(|it| it.1);
+    let is_domain = last.is_some_and(|it| it.starts_with(char::is_alphabetic));
+    let mut words = host.split('.').chain(path.split(['/', '?', '#']));
+    is_name && is_domain && !url.contains("kubernetes") && !words.any(|it| INSIDE.contains(&it))
 }
 
 #[cfg(test)]
@@ -77,6 +109,25 @@ mod tests {
             ("post", "https://kubernetes.default.svc/api", true),
             ("GET", "https://kubernetes.default.svc/api", false),
             ("POST", "https://chat.example/hook", false),
+            (
+                "POST",
+                "https://My-Chat.example/{{inputs.parameters.hook}}",
+                false,
+            ),
+            ("POST", "https://chat.example", false),
+            ("POST", "https://kubernetes.default/api", true),
+            ("POST", "http://pg-0.db/config", true),
+            ("POST", "https://pg-0.db:8008/config", true),
+            ("POST", "https://pg/config", true),
+            ("POST", "https://pg.db.svc/config", true),
+            ("POST", "https://10.96.0.1/api", true),
+            ("POST", "https://{{inputs.parameters.host}}/", true),
+            ("POST", "https://pg.example/switchover?now", true),
+            (
+                "DELETE",
+                "https://api.example/api/v1/namespaces/db/pods",
+                true,
+            ),
         ] {
             let template = json!({"http": {"method": method, "url": url}});
             assert_eq!(request(&template).is_some(), changes, "{method} {url}");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::inventory::kinds::STATEFUL_SET;
+use crate::inventory::kinds::{DEPLOYMENT, STATEFUL_SET};
 use crate::inventory::words::Text;
 use crate::inventory::workload::{self, Workload};
 use crate::inventory::world::World;
@@ -30,15 +30,16 @@ pub(super) struct Set<'s> {
     pub(super) pods: Vec<(PodId, &'s Pod)>,
 }
 
-/// Every workload with pods that no database claims, and every StatefulSet without pods that
-/// nothing controls.
+/// Every workload with pods that no database claims, and every StatefulSet and Deployment without pods
+/// that nothing controls.
 pub(super) fn sets<'s>(world: &World<'s>, pods: &'s [Pod], claimed: &[bool]) -> Vec<Set<'s>> {
     let mut workloads = BTreeMap::<(&str, Owner), Vec<(PodId, &Pod)>>::new();
-    let all = world.workloads(STATEFUL_SET);
-    for workload in all.filter(|it| it.controller.is_none()) {
-        let owner = Owner::app(STATEFUL_SET.name(), workload.name.clone());
-        let place = workload.namespace.as_str();
-        workloads.entry((place, owner)).or_default();
+    for kind in [STATEFUL_SET, DEPLOYMENT] {
+        for workload in world.workloads(kind).filter(|it| it.controller.is_none()) {
+            let owner = Owner::app(kind.name(), workload.name.clone());
+            let place = workload.namespace.as_str();
+            workloads.entry((place, owner)).or_default();
+        }
     }
     let mut taken = Vec::new();
     for ((id, pod), claimed) in (0..).zip(pods).zip(claimed) {

@@ -175,7 +175,7 @@ record! {
             "Delay added to each packet or call.",
             "experiment.faults.all(fault, fault.intensity.latency == null || fault.intensity.latency <= duration('2s'))";
         "grace": "duration", |it| span(it.grace),
-            "How long a pod that is deleted has to stop by itself.",
+            "How long a pod that is deleted has to stop by itself; `null` also where a program hides that, as one that calls the API by `curl` does.",
             "experiment.faults.all(fault, fault.intensity.grace != duration('0s'))";
     }
 }
