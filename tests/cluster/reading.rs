@@ -53,6 +53,22 @@ fn verdicts(cluster: &[&str]) -> Vec<Value> {
     results
 }
 
+/// The verdicts in a live cluster, if a new snapshot of it in this folder gets the same; else the first that differs.
+fn as_in_a_snapshot(live: &[&str], folder: &str) -> Result<Vec<Value>, String> {
+    if Path::new(folder).exists() {
+        fs::remove_dir_all(folder).unwrap();
+    }
+    let (code, out, err) = firebreak(&[&["snapshot", "-o", folder][..], live].concat());
+    assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
+    assert!(out.contains("pods.yaml: "), "{out}");
+    let (seen, kept) = (verdicts(live), verdicts(&["--world", folder]));
+    assert_eq!(seen.len(), kept.len());
+    match seen.iter().zip(&kept).find(|(seen, kept)| seen != kept) {
+        Some((seen, kept)) => Err(format!("live: {seen}\nsnapshot: {kept}")),
+        None => Ok(seen),
+    }
+}
+
 pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(bed: &Bed) {
     bed.define_kinds();
     bed.load(&example_world());
@@ -73,11 +89,10 @@ pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(
     let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
     fs::write(&kubeconfig, account).unwrap();
     let live = ["--kubeconfig", &kubeconfig, "--context", "bed"];
-    let (code, out, err) = firebreak(&[&["snapshot", "-o", &world][..], &live].concat());
-    assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
-    assert!(out.contains("pods.yaml: "), "{out}");
-    let seen = verdicts(&live);
-    assert_eq!(seen, verdicts(&["--world", &world]));
+    // A CronJob of the recording makes up for its last tick: that pod may come or go between the two looks.
+    let seen = until("a snapshot gets the verdicts of its cluster", || {
+        as_in_a_snapshot(&live, &world)
+    });
     let decided = |word: &str| seen.iter().filter(|it| it["decision"] == word).count();
     assert!(decided("Allow") > 5 && decided("Deny") > 20, "{seen:?}");
     others(bed, &world);

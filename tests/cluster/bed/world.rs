@@ -71,7 +71,7 @@ impl Bed {
         self.kubectl(&delete).succeeds();
         for place in ["default", "kube-system"] {
             let place = format!("--namespace={place}");
-            let kinds = "statefulset,deployment,replicaset,daemonset,job,pod,poddisruptionbudget,persistentvolumeclaim";
+            let kinds = "statefulset,deployment,replicaset,daemonset,cronjob,job,pod,poddisruptionbudget,persistentvolumeclaim";
             self.kubectl(&["delete", kinds, "--all", &place]).succeeds();
         }
     }
