@@ -151,3 +151,14 @@ impl Request {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_stands_between_two_stars_has_to_be_there() {
+        assert!(fits("a*b*c", "a-b-c"));
+        assert!(!fits("a*b*c", "a-x-c"));
+    }
+}

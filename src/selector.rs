@@ -215,4 +215,10 @@ mod tests {
             assert!(read(operator, values).is_err(), "{operator} {values:?}");
         }
     }
+
+    #[test]
+    fn values_that_are_left_out_are_written_as_kubectl_takes_them() {
+        let selector = read("NotIn", &["a", "c"]).unwrap();
+        assert_eq!(selector.requirements[0].to_string(), "app notin (a,c)");
+    }
 }

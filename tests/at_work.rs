@@ -2,8 +2,8 @@
 
 use firebreak::blast::reaches;
 use firebreak::cli::examples::now;
-use firebreak::inventory::{Cluster, Inventory};
-use firebreak::judge::{Decision, judge};
+use firebreak::inventory::{Cluster, Inventory, Origin, live, may_inject};
+use firebreak::judge::{Decision, asked, judge};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Violation};
 use firebreak::request::{Operation, Request, User};
@@ -131,6 +131,22 @@ fn what_they_may_hit_is_reserved() {
     assert_eq!(reserved.pods, ["db/pg-0"]);
 }
 
+/// The deletion of the first member, by whoever shows the token of this pod.
+fn deletion(asks: &str) -> Request {
+    let member = database().remove(0);
+    let name = "authentication.kubernetes.io/pod-name".to_owned();
+    let user = User {
+        extra: [(name, vec![asks.to_owned()])].into(),
+        ..User::named("system:serviceaccount:db:cleaner")
+    };
+    Request {
+        operation: Operation::Delete,
+        object: None,
+        old_object: Some(member.clone()),
+        ..Request::create(member, user)
+    }
+}
+
 #[test]
 fn what_they_take_away_is_no_other_experiment() {
     let owner =
@@ -142,20 +158,102 @@ fn what_they_take_away_is_no_other_experiment() {
     let running = job("kubectl delete pod pg-0", &json!({"active": 1}));
     let world = world(&[running, object(pod)]);
     let policies = policies(&json!({"maxConcurrent": 1}));
-    let member = database().remove(0);
     for (asks, expected) in [("clean-x7k2p", Decision::Allow), ("web-0", Decision::Deny)] {
-        let name = "authentication.kubernetes.io/pod-name".to_owned();
-        let user = User {
-            extra: [(name, vec![asks.to_owned()])].into(),
-            ..User::named("system:serviceaccount:db:cleaner")
-        };
-        let request = Request {
-            operation: Operation::Delete,
-            object: None,
-            old_object: Some(member.clone()),
-            ..Request::create(member.clone(), user)
-        };
+        let request = deletion(asks);
         let verdict = judge(&world, &policies, &request, now());
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
+    }
+}
+
+#[test]
+fn one_that_harms_nobody_is_neither_measured_nor_reserved_whoever_is_said_to_own_it() {
+    let mut job = job("sleep 1", &Value::Null).value().clone();
+    let owner = json!({"apiVersion": "a.io/v1", "kind": "Chore", "name": "a", "controller": true});
+    job["metadata"]["ownerReferences"] = json!([owner]);
+    let request = Request::create(object(job), User::named("engineer"));
+    let (world, policies) = (world(&[]), policies(&json!({"minHealthy": 3})));
+    let verdict = judge(&world, &policies, &request, now());
+    assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
+    assert!(asked((&verdict, &request), (&world, &policies), now()).is_empty());
+    assert!(reservation(&request, &verdict, &world, now()).is_none());
+}
+
+#[test]
+fn a_bare_pod_is_its_own_program_and_chaos_of_the_same_name_is_not() {
+    let metadata = json!({"name": "clean", "namespace": "db"});
+    let command = ["sh", "-c", "kubectl delete pod pg-0"];
+    let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+        "spec": {"restartPolicy": "Never", "activeDeadlineSeconds": 300,
+            "containers": [{"name": "a", "image": "kubectl", "command": command}]},
+        "status": {"phase": "Running"}});
+    let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        "metadata": metadata, "spec": {"action": "pod-failure", "mode": "one",
+            "selector": {"labelSelectors": {"app": "postgresql"}}}});
+    let policies = policies(&json!({"maxConcurrent": 1}));
+    for (asks, beside, expected) in [
+        ("clean", None, Decision::Allow),
+        ("pg-1", None, Decision::Deny),
+        ("clean", Some(object(chaos)), Decision::Deny),
+    ] {
+        let mut all = database();
+        all.push(object(pod.clone()));
+        all.extend(beside);
+        let world = Inventory::from_objects(&all, Origin::Recorded);
+        let live = live(&all, &world);
+        let verdict = judge(&world.with_live(live), &policies, &deletion(asks), now());
+        assert_eq!(verdict.decision, expected, "{asks}: {}", verdict.explain());
+    }
+}
+
+#[test]
+fn a_drain_counts_where_the_node_hosts_a_member() {
+    let node = |name: &str| {
+        object(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}))
+    };
+    let mut member = database()[0].value().clone();
+    member["spec"]["nodeName"] = json!("n1");
+    for (script, expected) in [("kubectl drain n1", 1), ("kubectl drain n2", 0)] {
+        let drain = job(script, &json!({"active": 1}));
+        let world = world(&[node("n1"), node("n2"), object(member.clone()), drain]);
+        assert_eq!(world.active().len(), expected, "{script}");
+    }
+}
+
+#[test]
+fn only_declared_chaos_that_is_not_over_may_inject_and_what_cannot_be_read() {
+    let world = world(&[]);
+    let declared = |job: &Object| {
+        let mut value = job.value().clone();
+        value["metadata"]["labels"] = json!({"chaos-type": "kill"});
+        object(value)
+    };
+    let running = job("kubectl delete pod pg-0", &json!({"active": 1}));
+    assert!(!may_inject(&running, &world));
+    assert!(may_inject(&declared(&running), &world));
+    let complete = json!({"conditions": [{"type": "Complete", "status": "True"}]});
+    let over = job("kubectl delete pod pg-0", &complete);
+    assert!(!may_inject(&declared(&over), &world));
+    let unreadable = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        "metadata": {"name": "x", "namespace": "db"}, "spec": {"action": 7}});
+    assert!(may_inject(&object(unreadable), &world));
+}
+
+#[test]
+fn a_partition_that_they_apply_counts_by_either_side_and_a_policy_by_whom_it_selects() {
+    let counted = |applied: &Value| {
+        let script = format!("kubectl apply -f - <<'EOF'\n{applied}\nEOF\n");
+        world(&[job(&script, &json!({"active": 1}))]).active().len()
+    };
+    for (from, to, expected) in [("db", "web", 1), ("web", "db", 1), ("web", "shop", 0)] {
+        let partition = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "NetworkChaos",
+            "metadata": {"name": "x"},
+            "spec": {"action": "partition", "mode": "all", "selector": {"namespaces": [from]},
+                "target": {"mode": "all", "selector": {"namespaces": [to]}}}});
+        assert_eq!(counted(&partition), expected, "{from} {to}");
+    }
+    for (app, expected) in [("web", 0), ("postgresql", 1)] {
+        let policy = json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+            "metadata": {"name": "x"}, "spec": {"podSelector": {"matchLabels": {"app": app}}}});
+        assert_eq!(counted(&policy), expected, "{app}");
     }
 }

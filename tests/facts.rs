@@ -162,10 +162,8 @@ fn a_cluster_that_is_watched_is_the_one_that_is_recorded() {
         let stray = object(json!({
             "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "stray", "namespace": "db"}
         }));
-        cluster.put(stray);
-        cluster.retain("", "Pod", |namespace, name| {
-            (namespace, name) != ("db", "stray")
-        });
+        cluster.put(stray.clone());
+        cluster.remove(stray.reference());
         assert_same(&cluster.inventory(), &whole);
     }
 }
@@ -309,6 +307,41 @@ fn what_is_reserved_is_counted_beside_what_is_live() {
     assert_eq!((inventory.active().len(), more.active().len()), (1, 2));
     assert_eq!(more.unread(), ["untold"]);
     assert!(more.pods().eq(inventory.pods()));
+    let none = inventory.with_reserved(Vec::new(), vec!["untold".to_owned()]);
+    assert_eq!(none.active(), inventory.active());
+    assert_eq!(none.unread(), ["untold"]);
+}
+
+#[test]
+fn what_is_gone_is_neither_counted_nor_recorded() {
+    let rows = [
+        ("v1", "Node", "", 1),
+        ("v1", "Service", "db", 1),
+        ("rbac.authorization.k8s.io/v1", "Role", "db", 1),
+        ("v1", "ConfigMap", "db", 0),
+    ];
+    for (version, kind, place, each) in rows {
+        let named = |name: &str| {
+            object(json!({"apiVersion": version, "kind": kind,
+                "metadata": {"name": name, "namespace": place}}))
+        };
+        let first = named("a");
+        let group = first.reference().group.as_str();
+        let kept = |cluster: &Cluster| {
+            let recorded = cluster.inventory().excerpts().unwrap().objects(|_| true);
+            [cluster.count(group, kind), recorded.len()]
+        };
+        let mut cluster = Cluster::recording();
+        cluster.put(first.clone());
+        cluster.put(named("b"));
+        let list = cluster.clone();
+        cluster.remove(first.reference());
+        assert_eq!(kept(&cluster), [each; 2], "{kind}");
+        cluster.put(named("c"));
+        cluster.put(named("d"));
+        cluster.adopt(group, kind, list);
+        assert_eq!(kept(&cluster), [2 * each; 2], "{kind}");
+    }
 }
 
 fn request_named(name: &str) -> Request {

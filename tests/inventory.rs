@@ -398,3 +398,118 @@ fn a_pod_that_failed_for_good_is_no_member_of_anything() {
     // One that was evicted is missed.
     assert_eq!(pod("Always"), (1, 1));
 }
+
+/// An object of the namespace `db`.
+fn of_db(version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+    json!({"apiVersion": version, "kind": kind,
+        "metadata": {"name": name, "namespace": "db"}, "spec": spec})
+}
+
+const CNPG: &str = "postgresql.cnpg.io/v1";
+const MARIADB: &str = "k8s.mariadb.com/v1alpha1";
+const MORNING: &str = "2026-11-24T08:00:00Z";
+
+#[test]
+fn a_daemon_set_would_have_a_pod_on_every_node() {
+    let node = |name: &str| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
+    let spec = json!({"template": {"metadata": {"labels": {"app": "agent"}}}});
+    let agent = of_db("apps/v1", "DaemonSet", "agent", &spec);
+    let inventory = manifests(vec![node("n1"), node("n2"), agent]);
+    let hosted: Vec<usize> = inventory.nodes().map(|(_, it)| it.pods.len()).collect();
+    assert_eq!(hosted, [1, 1]);
+    assert_eq!(inventory.pods().len(), 2);
+}
+
+#[test]
+fn what_is_suspended_or_hibernates_would_have_no_pods() {
+    for (suspend, hibernation, pods) in [(false, "off", 2), (true, "on", 0)] {
+        let spec = json!({"suspend": suspend, "template": {"metadata": {"labels": {"a": "b"}}}});
+        let job = of_db("batch/v1", "Job", "job", &spec);
+        let mut cluster = of_db(CNPG, "Cluster", "pg", &json!({"instances": 1}));
+        cluster["metadata"]["annotations"] = json!({"cnpg.io/hibernation": hibernation});
+        assert_eq!(manifests(vec![job, cluster]).pods().len(), pods);
+    }
+}
+
+#[test]
+fn members_of_a_mariadb_would_have_the_account_that_it_names() {
+    let spec = json!({"replicas": 1, "serviceAccountName": "own"});
+    let inventory = manifests(vec![of_db(MARIADB, "MariaDB", "m", &spec)]);
+    assert_eq!(inventory.pod(PodId(0)).service_account.as_str(), "own");
+}
+
+#[test]
+fn members_of_a_percona_server_would_have_the_labels_of_its_version() {
+    let rows = [
+        ("0.9.0", ["percona-server", "mysql"]),
+        ("1.0.0", ["mysql", "database"]),
+    ];
+    for (version, expected) in rows {
+        let spec = json!({"crVersion": version, "mysql": {"size": 1}});
+        let server = of_db("ps.percona.com/v1", "PerconaServerMySQL", "ps", &spec);
+        let inventory = manifests(vec![server]);
+        let keys = ["app.kubernetes.io/name", "app.kubernetes.io/component"];
+        assert_eq!(keys.map(|key| inventory.pod(PodId(0)).label(key)), expected);
+    }
+}
+
+#[test]
+fn an_object_store_tells_of_backups_by_the_name_of_the_server() {
+    let parameters = json!({"barmanObjectName": "s3", "serverName": "own"});
+    let spec = json!({"instances": 1, "plugins": [{"parameters": parameters}]});
+    let mut store = of_db("barmancloud.cnpg.io/v1", "ObjectStore", "s3", &json!({}));
+    store["status"] = json!({"serverRecoveryWindow": {
+        "own": {"lastSuccessfulBackupTime": MORNING},
+        "pg": {"lastSuccessfulBackupTime": "2026-11-24T09:00:00Z"}
+    }});
+    let inventory = recorded(&read(vec![of_db(CNPG, "Cluster", "pg", &spec), store]));
+    assert_eq!(database(&inventory, "Cluster db/pg").backup, at(MORNING));
+}
+
+#[test]
+fn the_snapshot_that_a_mariadb_was_made_from_is_a_backup_while_it_can_be_used() {
+    let spec = json!({"bootstrapFrom": {"volumeSnapshotRef": {"name": "first"}}});
+    let version = "snapshot.storage.k8s.io/v1";
+    for (ready, expected) in [(true, at(MORNING)), (false, Backup::Never)] {
+        let mut snapshot = of_db(version, "VolumeSnapshot", "first", &json!({}));
+        snapshot["status"] = json!({"readyToUse": ready, "creationTime": MORNING});
+        let inventory = recorded(&read(vec![of_db(MARIADB, "MariaDB", "m", &spec), snapshot]));
+        assert_eq!(database(&inventory, "MariaDB db/m").backup, expected);
+    }
+}
+
+#[test]
+fn failover_is_left_to_the_max_scale_that_a_mariadb_makes_or_names() {
+    let made = json!({"enabled": true});
+    let named = json!({"name": "m-maxscale", "namespace": "proxy"});
+    let rows = [
+        ("maxScale", &made, "db", 1),
+        ("maxScale", &made, "proxy", 0),
+        ("maxScaleRef", &named, "proxy", 1),
+        ("maxScaleRef", &named, "db", 0),
+    ];
+    let promotes = json!({"monitor": {"params": {"auto_failover": "true"}}});
+    for (field, value, place, expected) in rows {
+        let mut spec = json!({"replicas": 2, "replication": {"enabled": true}});
+        spec[field] = value.clone();
+        let mut proxy = of_db(MARIADB, "MaxScale", "m-maxscale", &promotes);
+        proxy["metadata"]["namespace"] = json!(place);
+        let inventory = manifests(vec![of_db(MARIADB, "MariaDB", "m", &spec), proxy]);
+        let standbys = &database(&inventory, "MariaDB db/m").standbys;
+        assert_eq!(standbys.len(), expected, "{field} {place}");
+    }
+}
+
+#[test]
+fn members_have_all_the_labels_that_the_operator_of_zalando_is_configured_with() {
+    let mut configured = of_db("acid.zalan.do/v1", "OperatorConfiguration", "c", &json!({}));
+    configured["configuration"] = json!({"kubernetes": {"cluster_labels": {"a": "1", "b": "2"}}});
+    let pod = |name: &str, b: &str| {
+        let mut pod = of_db("v1", "Pod", name, &json!({}));
+        pod["metadata"]["labels"] = json!({"cluster-name": "pg", "a": "1", "b": b});
+        pod
+    };
+    let inventory = recorded(&read(vec![configured, pod("pg-0", "2"), pod("other", "3")]));
+    let members = &group(&inventory, "postgresql db/pg").members;
+    assert_eq!(names(&inventory, members), ["pg-0"]);
+}

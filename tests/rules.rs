@@ -292,3 +292,52 @@ fn a_policy_has_at_most_64_of_each() {
         );
     }
 }
+
+#[test]
+fn conditions_nodes_and_both_ends_of_a_cut_are_told_as_they_are() {
+    let all = objects(
+        r#"
+- apiVersion: v1
+  kind: Namespace
+  metadata: {name: drills}
+  status:
+    conditions: [{type: A, status: "True", reason: B, message: c, lastTransitionTime: "2026-01-01T00:00:00Z"}]
+- {apiVersion: v1, kind: Node, metadata: {name: worker1, labels: {topology.kubernetes.io/zone: a}}}
+- apiVersion: chaos-mesh.org/v1alpha1
+  kind: NetworkChaos
+  metadata: {name: cut, namespace: drills}
+  spec:
+    action: partition
+    direction: both
+    mode: one
+    selector: {namespaces: [a]}
+    target: {mode: all, selector: {namespaces: [b]}}
+"#,
+        "world",
+    );
+    let world = Inventory::from_objects(&all, Origin::Recorded);
+    let conditions = asked("namespaceObject.status.conditions", &all[2], &world).unwrap();
+    assert_eq!(conditions, all[0].value()["status"]["conditions"]);
+    let ends = asked("experiment.targets.map(it, it.namespaces)", &all[2], &world);
+    assert_eq!(ends, Ok(json!([["a"], ["b"]])));
+    let labels = json!({"topology.kubernetes.io/zone": "a"});
+    let nodes = json!([{"name": "worker1", "zone": "a", "labels": labels}]);
+    assert_eq!(asked("blast.nodes", &experiments()[2], &world), Ok(nodes));
+}
+
+#[test]
+fn what_there_is_not_is_null_and_what_is_unknown_or_too_costly_is_an_error() {
+    let node = Object::new(json!({"apiVersion": "v1", "kind": "Node"})).unwrap();
+    let (request, world) = (request(&node), world());
+    let case = (&request, &world, NOW.parse().unwrap());
+    let why = "it is no chaos";
+    let facts = Facts::new(case, Err(why.to_owned()), Err(why.to_owned()));
+    assert_eq!(ask("namespaceObject", &facts), Ok(Value::Null));
+    let error = ask("experiment.dormant", &facts).unwrap_err();
+    assert!(
+        error.starts_with("experiment is not known: it is no chaos"),
+        "{error}"
+    );
+    let slow = "lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))";
+    assert_eq!(ask(slow, &facts).unwrap_err(), "it costs more than it may");
+}

@@ -74,7 +74,7 @@ fn one_as_its_author_writes_it_is_accepted() {
 /// What is changed of an experiment that is accepted, and what is said to that.
 type Row = (fn(&mut Value), &'static str);
 
-const REFUSED: [Row; 23] = [
+const REFUSED: [Row; 24] = [
     (
         |it| it["metadata"]["name"] = json!("d".repeat(45)),
         "metadata.name: ",
@@ -153,6 +153,10 @@ const REFUSED: [Row; 23] = [
         "spec.hypothesis: ",
     ),
     (
+        |it| it["spec"]["recovery"] = json!({"deadline": "0s"}),
+        "spec.recovery.deadline: \"0s\", expected a time above zero",
+    ),
+    (
         |it| it["spec"]["recovery"] = json!({"deadline": "30s", "poll": "30s"}),
         "spec.recovery.poll: \"30s\", expected a time above zero and below the deadline",
     ),
@@ -195,7 +199,7 @@ fn condition(version: &str) -> Value {
 }
 
 /// A probe of an experiment, and what is said to it.
-const PROBES: [(Change, &str); 18] = [
+const PROBES: [(Change, &str); 20] = [
     (|_| {}, "accepted"),
     (
         |it| it["maxFailedPercent"] = json!(101),
@@ -242,6 +246,14 @@ const PROBES: [(Change, &str); 18] = [
     (
         |it| it["tcp"]["port"] = json!(0),
         ".tcp.port: 0, expected a port",
+    ),
+    (
+        |it| *it = json!({"name": "a", "exec": {"command": []}}),
+        ".exec.command: ",
+    ),
+    (
+        |it| *it = json!({"name": "a", "prometheus": {"url": "http://p", "query": "", "over": 1}}),
+        ".prometheus.query: \"\", expected a query",
     ),
     (
         |it| it["http"] = json!({"url": "http://shop"}),
@@ -516,4 +528,28 @@ fn a_run_stays_where_its_template_is_aimed() {
         delay["spec"]["target"].take(),
         "the far end stays as it is written"
     );
+}
+
+#[test]
+fn what_is_aimed_at_another_cluster_may_mean_anybody_and_is_not_pinned() {
+    let mut remote = kill();
+    remote["spec"]["remoteCluster"] = json!("other");
+    remote["spec"]["selector"] = json!({"pods": {"db": ["pg-1"]}});
+    let object = pin::object(&remote, "db", "drill").unwrap();
+    let read = pin::experiment(&object, Surroundings::NONE).unwrap();
+    assert_eq!(pin::meant(&read, &cluster()).len(), 3);
+    assert_eq!(pin::wanted(&read, 3), 1);
+    let error = pinned(&remote).unwrap_err();
+    assert!(matches!(error, NotPinned::Loose(_)), "{error}");
+}
+
+#[test]
+fn of_its_metadata_a_template_keeps_labels_and_annotations_alone() {
+    let mut template = kill();
+    template["metadata"] = json!({"name": "mine", "namespace": "other", "finalizers": ["a"],
+        "labels": {"team": "sre"}, "annotations": {"ticket": "7"}});
+    let kept = json!({"name": "drill", "namespace": "db",
+        "labels": {"team": "sre"}, "annotations": {"ticket": "7"}});
+    let object = pin::object(&template, "db", "drill").unwrap();
+    assert_eq!(object.value()["metadata"], kept);
 }

@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 
 use firebreak::fault::{
-    Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodQuery, Selection,
+    Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField, PodQuery,
+    Selection,
 };
 use firebreak::inventory::{Inventory, Origin, View};
 use firebreak::object::Object;
@@ -304,5 +305,48 @@ fn a_service_without_a_selector_leads_to_the_database_that_it_is_called_after() 
             ..PodQuery::default()
         };
         assert_eq!(names(&world, query, View::Now), *expected, "{address}");
+    }
+}
+
+#[test]
+fn each_field_is_read_where_a_pod_says_it() {
+    let said = json!({
+        "spec": {"restartPolicy": "Never", "schedulerName": "own", "serviceAccountName": "app"},
+        "status": {"phase": "Running", "podIP": "10.0.0.9", "nominatedNodeName": "n2"}
+    });
+    let world = inventory(vec![pod("db", "a", &said), pod("db", "b", &json!({}))]);
+    let rows = [
+        (PodField::RestartPolicy, "Never"),
+        (PodField::SchedulerName, "own"),
+        (PodField::ServiceAccountName, "app"),
+        (PodField::PodIp, "10.0.0.9"),
+        (PodField::NominatedNodeName, "n2"),
+    ];
+    for (field, value) in rows {
+        let query = PodQuery {
+            fields: vec![(field, value.to_owned())],
+            ..PodQuery::default()
+        };
+        assert_eq!(names(&world, query, View::Now), ["a"], "{field:?}");
+    }
+}
+
+#[test]
+fn a_pod_that_is_assumed_mounts_the_claims_that_are_called_after_it() {
+    let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+        "metadata": {"name": "set", "namespace": "db"}, "spec": {"replicas": 2}});
+    let world = Inventory::from_objects(&[Object::new(set).unwrap()], Origin::Manifests);
+    let mounting = |claim: &str| {
+        let query = PodQuery {
+            claims: Some(vec![claim.to_owned()]),
+            ..PodQuery::default()
+        };
+        names(&world, query, View::Now)
+    };
+    for claim in ["set-1", "data-set-1", "set-1-wal"] {
+        assert_eq!(mounting(claim), ["set-1"], "{claim}");
+    }
+    for claim in ["set-10", "reset-1", "data"] {
+        assert!(mounting(claim).is_empty(), "{claim}");
     }
 }

@@ -397,3 +397,26 @@ fn what_draws_again_too_soon_is_allowed_as_it_is_told() {
         assert_ne!(verdict.decision, Decision::Deny, "{}", verdict.explain());
     }
 }
+
+#[test]
+fn many_targets_are_lessened_together() {
+    let names = ["a", "b", "c", "d"];
+    let step = |name: &str| {
+        json!({"name": name, "templateType": "PodChaos", "deadline": "1m",
+            "podChaos": {"action": "pod-failure", "mode": "fixed", "value": "2",
+                "selector": {"namespaces": ["pake-api"], "labelSelectors": {"app": "crowd"}}}})
+    };
+    let mut templates = vec![json!({"name": "all", "templateType": "Parallel", "children": names})];
+    templates.extend(names.map(step));
+    let workflow = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Workflow",
+        "metadata": {"name": "drill", "namespace": "pake-api"},
+        "spec": {"entry": "all", "templates": templates}});
+    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+        "metadata": {"name": "few"}, "spec": {"limits": {"maxPods": 7}}});
+    let verdict = Place::with(&policy.to_string()).judge(&Object::new(workflow).unwrap());
+    let expected = [1, 2, 3, 4].map(|at| Change {
+        field: format!("spec.templates[{at}].podChaos.value"),
+        value: json!("1"),
+    });
+    assert_eq!(verdict.suggestion.unwrap().changes, expected);
+}

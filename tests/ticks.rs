@@ -342,3 +342,26 @@ fn a_day_that_a_zone_left_out_stops_nobody() {
         "2011-12-30T10:00:00Z".parse().ok()
     );
 }
+
+#[test]
+fn a_beat_is_not_taken_to_repeat_by_the_day_or_the_week() {
+    let beat = Schedule::parse("@every 5h", Dialect::Ours, &TimeZone::UTC).unwrap();
+    assert_eq!(beat.period(now()), SignedDuration::from_hours(24 * 366));
+}
+
+#[test]
+fn the_last_moment_before_1970_has_its_midnight_ahead() {
+    let daily = Schedule::parse("@daily", Dialect::Ours, &TimeZone::UTC).unwrap();
+    let moment = "1969-12-31T23:59:59.5Z".parse().unwrap();
+    assert_eq!(daily.next_after(moment), Some(Timestamp::UNIX_EPOCH));
+}
+
+#[test]
+fn a_leap_day_eight_years_ahead_is_out_of_sight() {
+    let rome = zone("Europe/Rome").unwrap();
+    let from: Timestamp = "2096-03-01T00:00:00Z".parse().unwrap();
+    for dialect in [Dialect::Ours, Dialect::Standard] {
+        let leap = Schedule::parse("0 0 29 2 *", dialect, &rome).unwrap();
+        assert_eq!(leap.next_after(from), None, "{dialect:?}");
+    }
+}

@@ -302,3 +302,20 @@ fn policies_are_judged_without_a_cluster() {
     let verdict = judge(&inventory, &PolicySet::default(), &request, examples::now());
     assert_eq!(verdict.violations[0].reason, Reason::PolicyInvalid);
 }
+
+#[test]
+fn without_roles_nobody_knows_what_a_live_script_holds() {
+    let job = json!({
+        "apiVersion": "batch/v1", "kind": "Job",
+        "metadata": {"name": "script", "namespace": "db", "labels": {"chaos-type": "kill"}},
+        "spec": {"template": {"spec": {"containers": [{"name": "main", "image": "python:3",
+            "command": ["sh", "-c", "python /scripts/kill.py"]}]}}}
+    });
+    let told = chaos(&json!({"namespaces": ["db"]})).object.unwrap();
+    let cluster = watched_cluster(&[Object::new(job).unwrap(), told]);
+    assert!(cluster.inventory().unread().is_empty());
+    let unknown = marked(&cluster, "rbac.authorization.k8s.io", "Role");
+    let unread = unknown.unread();
+    assert_eq!(unread.len(), 1, "{unread:?}");
+    assert!(unread[0].contains("script is live and may do anything"));
+}

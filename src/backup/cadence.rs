@@ -141,7 +141,9 @@ pub(super) fn oldest(schedule: &ScheduleSpec) -> Option<Duration> {
         at = next;
     }
     let spans = ticks.iter().zip(ticks.iter().skip(keep));
-    let longest = spans.map(|(from, to)| to.saturating_sub(*from)).max()?;
+    let longest = spans.map(|(from, to)| to.saturating_sub(*from)).max();
+    // Where fewer ticks are in sight than backups are kept, all of them are.
+    let longest = longest.or_else(|| ticks.last()?.checked_sub(FROM))?;
     Some(Duration::from_secs(u64::try_from(longest).ok()?))
 }
 
@@ -231,5 +233,12 @@ mod tests {
         let all = [schedule("0 2 * * *", 7), schedule("30 1 1 * *", 12)];
         assert_eq!(window(&all).unwrap(), "366d");
         assert_eq!(by_frequency(&all)[0].schedule, "0 2 * * *");
+    }
+
+    #[test]
+    fn to_keep_more_backups_than_are_in_sight_is_to_keep_none_for_less_long() {
+        let age = |keep| oldest(&schedule("0 0 29 2 *", keep)).unwrap();
+        assert_eq!(age(1).as_secs(), 1461 * 86_400);
+        assert!(age(20) > age(17));
     }
 }

@@ -41,7 +41,6 @@ pub struct One {
     pub generation: i64,
     /// What it says.
     pub spec: BackupDefaultsSpec,
-    object: ObjectRef,
     namespaces: LabelSelector,
     kinds: Vec<Kinds>,
 }
@@ -220,16 +219,9 @@ impl One {
             name: object.reference().name.clone(),
             generation: object.generation().unwrap_or(0),
             namespaces: read_valid(&applies.get("namespaces")).map_err(one)?,
-            object: object.reference().clone(),
             kinds,
             spec,
         })
-    }
-
-    /// How it is named.
-    #[must_use]
-    pub fn reference(&self) -> &ObjectRef {
-        &self.object
     }
 
     /// What it asks for that needs care, each a sentence.
@@ -299,6 +291,8 @@ mod tests {
         for (one, other, expected) in [
             ("env=prod", "env!=prod", false),
             ("env!=prod", "env=prod", false),
+            ("env=prod", "!env", false),
+            ("!env", "env", false),
             ("env in (prod,test)", "env!=prod", true),
         ] {
             assert_eq!(meet(one, other), expected, "{one} and {other}");

@@ -283,4 +283,11 @@ mod tests {
         assert_eq!(found(json!({"spec": {"a": {}}})), 2);
         assert_eq!(found(json!({"spec": {}})), 0);
     }
+
+    #[test]
+    fn what_replaces_is_no_addition() {
+        let patch = json!([{"op": "replace", "path": "/a", "value": 1}]);
+        let patch: Patch = serde_json::from_value(patch).unwrap();
+        assert_eq!(additions(&patch).count(), 0);
+    }
 }

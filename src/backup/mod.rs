@@ -340,7 +340,7 @@ mod tests {
 
     use super::*;
 
-    /// A cluster in which there is nothing.
+    /// A cluster in which there is nothing, and whose physical backups cannot be listed.
     struct Nothing;
 
     impl Around for Nothing {
@@ -350,8 +350,8 @@ mod tests {
             Some(object(namespace))
         }
 
-        fn objects(&self, _: &str, _: &str, _: &str) -> Option<Vec<Object>> {
-            Some(Vec::new())
+        fn objects(&self, _: &str, kind: &str, _: &str) -> Option<Vec<Object>> {
+            (kind != "PhysicalBackup").then(Vec::new)
         }
 
         fn secret(&self, _: &str, _: &str) -> Secret {
@@ -388,6 +388,10 @@ mod tests {
     #[test]
     fn what_is_no_database_is_said_to_be_none() {
         let pod = object(json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x"}}));
+        let offered = offer(&pod, &defaults(), &KNOWN);
+        assert_eq!(offered.injection.left, Some(not_a_database()));
+        let beside = companions(&pod, &defaults(), &KNOWN);
+        assert_eq!(beside, Ok(Companions::default()));
         let request = Request::create(pod, User::default());
         let injection = inject(&request, &defaults(), &KNOWN);
         assert_eq!(injection.left, Some(not_a_database()));
@@ -441,5 +445,28 @@ mod tests {
             let made = companions(&database, &defaults(), &KNOWN).unwrap();
             assert_eq!(made.defaults.as_deref(), named, "{kind}");
         }
+    }
+
+    fn mariadb() -> Object {
+        object(json!({
+            "apiVersion": "k8s.mariadb.com/v1alpha1", "kind": "MariaDB",
+            "metadata": {"name": "db1", "namespace": "shop"}, "spec": {}
+        }))
+    }
+
+    #[test]
+    fn a_database_that_is_not_written_is_given_nothing() {
+        for operation in [Operation::Delete, Operation::Connect] {
+            let mut request = Request::create(mariadb(), User::default());
+            request.operation = operation;
+            assert_eq!(inject(&request, &defaults(), &KNOWN), not_asked());
+        }
+    }
+
+    #[test]
+    fn nothing_is_made_beside_a_database_that_may_have_backups_of_its_own() {
+        let left = companions(&mariadb(), &defaults(), &KNOWN).unwrap_err();
+        let message = "whether it has backups of its own is not known";
+        assert_eq!(left, Left::new(Why::Unknown, message));
     }
 }

@@ -266,4 +266,11 @@ mod tests {
         assert!(Schema::of(&definition, "v0").is_none());
         assert!(Schema::of(&definition, "v2").is_none());
     }
+
+    #[test]
+    fn nothing_fits_a_type_that_is_not_known() {
+        for schema in [json!({}), json!({"type": "text"})] {
+            assert!(!has_type(&schema, &json!("a")), "{schema}");
+        }
+    }
 }

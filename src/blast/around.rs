@@ -109,3 +109,39 @@ impl Around<'_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::inventory::Origin;
+    use crate::object::Object;
+
+    #[test]
+    fn each_set_takes_the_nodes_of_its_pods_and_later_any() {
+        let pod = |name: &str| {
+            let pod = json!({"apiVersion": "v1", "kind": "Pod",
+                "metadata": {"name": name, "namespace": "db"}, "spec": {"nodeName": name}});
+            Object::new(pod).unwrap()
+        };
+        let inventory = Inventory::from_objects(&["a", "b", "c"].map(pod), Origin::Recorded);
+        let one_of = |ids: &[u32]| Choice {
+            candidates: ids.to_vec(),
+            most: 1,
+        };
+        let taken = |later| {
+            let around = Around {
+                inventory: &inventory,
+                spread: Spread::Node,
+                later,
+            };
+            let sets = vec![one_of(&[0]), one_of(&[2])];
+            let victims = Victims::Each { sets, most: 2 };
+            around.victims(Draw { victims, copies: 1 })
+        };
+        let nodes = |ids: &[u32]| [Victims::Nodes(one_of(ids)), Victims::Pods(one_of(&[]))];
+        assert_eq!(taken(false), [nodes(&[0]), nodes(&[2])].concat());
+        assert_eq!(taken(true), [nodes(&[0, 1, 2]), nodes(&[0, 1, 2])].concat());
+    }
+}

@@ -88,8 +88,13 @@ fn without_pods(selection: &Selection, inventory: &Inventory) -> Vec<usize> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
-    use crate::fault::{Mode, Taint};
+    use crate::fault::{Mode, NodeTarget, Taint};
+    use crate::inventory::Origin;
+    use crate::object::Object;
+    use crate::selector::Requirement;
 
     #[test]
     fn where_there_is_no_workload_none_is_awaited() {
@@ -124,5 +129,50 @@ mod tests {
         };
         assert!(waits(None));
         assert!(!waits(Some(taint)));
+    }
+
+    /// A Deployment of so many pods, and nothing else.
+    fn deployed(replicas: u32) -> Inventory {
+        let api = json!({"apiVersion": "apps/v1", "kind": "Deployment",
+            "metadata": {"name": "api", "namespace": "web"},
+            "spec": {"replicas": replicas, "template": {"metadata": {"labels": {"app": "api"}}}}});
+        Inventory::from_objects(&[Object::new(api).unwrap()], Origin::Manifests)
+    }
+
+    #[test]
+    fn a_scaling_waits_for_workloads_that_it_would_shrink_whatever_their_labels() {
+        let requirements = vec![Requirement::equals("app", "other")];
+        let owner = OwnerQuery {
+            kind: "deployment".to_owned(),
+            names: None,
+            scaled: Some(Scaling {
+                labels: LabelSelector { requirements },
+                percent: 100,
+                keeps: Some(2),
+            }),
+        };
+        let query = PodQuery {
+            owner: Some(owner),
+            ..PodQuery::default()
+        };
+        let selection = Selection {
+            queries: vec![query],
+            ..Selection::default()
+        };
+        assert_eq!(sorted(addressable(&selection, &deployed(3))), [GroupId(0)]);
+        assert!(addressable(&selection, &deployed(2)).is_empty());
+    }
+
+    #[test]
+    fn what_takes_nodes_waits_for_no_workload() {
+        let aim = Aim::Nodes(NodeTarget {
+            nodes: None,
+            hosting: None,
+            mode: Mode::One,
+            field: String::new(),
+        });
+        let mut told = FaultReach::default();
+        await_pods(&aim, &deployed(0), &mut told);
+        assert_eq!(told, FaultReach::default());
     }
 }

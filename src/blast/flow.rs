@@ -326,4 +326,9 @@ mod tests {
         // The second has room for more, but the first has nothing left for it.
         assert_eq!(taken(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]), 4);
     }
+
+    #[test]
+    fn an_item_that_is_listed_twice_is_taken_once() {
+        assert_eq!(taken(&[(&[0, 1, 1, 2], 2), (&[0, 1, 2], 2)]), 3);
+    }
 }

@@ -31,6 +31,8 @@ const API_SERVER: &[u32] = &[443, 6443, 8443, 16443];
 const DNS: &[u32] = &[53];
 /// The same where nobody is known who resolves names, as in OpenShift: there the pods that do have a port of their own.
 const DNS_OF_ANYBODY: &[u32] = &[53, 5353];
+/// What the names of those ports have in them: `dns`, `dns-local`, `udp-53`.
+const NAMES_OF_DNS: &[&str] = &["dns", "53"];
 
 /// API groups of databases whose members ask the API server who leads.
 pub(super) const LED_BY_API_SERVER: &[&str] = &[
@@ -281,7 +283,7 @@ impl<'c> Change<'c> {
                         || known.any(|id| traffic.admits(policy, rule, *id))
                 }
             };
-            covers(&rule.ports, ("UDP", ports)) && answers()
+            covers(&rule.ports, ("UDP", ports), NAMES_OF_DNS) && answers()
         };
         rules.iter().any(lets)
     }
@@ -343,7 +345,7 @@ fn asks_the_api_server(traffic: &Traffic<'_>, pod: PodId) -> bool {
         return true;
     };
     let lets = |rule: &Rule| {
-        covers(&rule.ports, ("TCP", API_SERVER))
+        covers(&rule.ports, ("TCP", API_SERVER), &[])
             && (rule.peers.is_empty() || rule.peers.iter().any(is_block))
     };
     rules.iter().any(|(_, rule)| lets(rule))
@@ -365,10 +367,12 @@ fn is_elsewhere(peer: &Peer) -> bool {
     }
 }
 
-/// Whether one of the numbers is among the ports of a protocol. A name may stand for it.
-fn covers(ports: &[Port], (protocol, numbers): (&str, &[u32])) -> bool {
+/// Whether one of the numbers is among the ports of a protocol, or a name with one of these words in it. A name is that of
+/// a port of the pod at the other end, so that none leads to an API server.
+fn covers(ports: &[Port], (protocol, numbers): (&str, &[u32]), words: &[&str]) -> bool {
     let covers = |port: &Port| match &port.number {
-        PortNumber::Any | PortNumber::Named(_) => true,
+        PortNumber::Any => true,
+        PortNumber::Named(name) => words.iter().any(|word| name.contains(word)),
         PortNumber::Between(first, last) => numbers
             .iter()
             .any(|number| (*first..=*last).contains(number)),
@@ -447,7 +451,49 @@ mod tests {
             cuts(&world, &policy("x", &spec), Ties::Helpful)
         };
         assert!(cut(&json!({"namespaceSelector": {}})).is_empty());
+        assert!(cut(&json!({"ipBlock": {"cidr": "10.0.0.0/8"}})).is_empty());
         let told = ["pg-1 could no longer resolve names"];
         assert_eq!(cut(&json!({"podSelector": {}})), told);
+    }
+
+    #[test]
+    fn a_protocol_without_a_number_is_all_of_its_ports() {
+        let listening = |name: &str| {
+            let mut value = member(name).value().clone();
+            let ports = json!([{"containerPort": 5432, "protocol": "TCP"}]);
+            value["spec"] = json!({"containers": [{"name": "postgres", "ports": ports}]});
+            Object::new(value).unwrap()
+        };
+        let world = ["pg-1", "pg-2"].map(listening);
+        let cut = |protocol: &str| {
+            let spec = json!({"podSelector": {}, "policyTypes": ["Egress"],
+                "egress": [{"ports": [{"protocol": protocol}]}]});
+            cuts(&world, &policy("x", &spec), Ties::Vital)
+        };
+        assert!(cut("TCP").is_empty());
+        let apart = "pg-1 could no longer reach pg-2 at port 5432".to_owned();
+        assert_eq!(cut("UDP"), [apart, leaderless("pg-1")]);
+    }
+
+    #[test]
+    fn members_without_addresses_are_in_the_block_of_all_addresses() {
+        let from = json!([{"ipBlock": {"cidr": "0.0.0.0/0"}}]);
+        let spec = json!({"podSelector": {}, "ingress": [{"from": from}]});
+        let world = [member("pg-1"), member("pg-2")];
+        assert!(cuts(&world, &policy("x", &spec), Ties::Vital).is_empty());
+    }
+
+    #[test]
+    fn the_name_of_another_port_leads_neither_to_the_api_server_nor_to_who_resolves_names() {
+        let world = [member("pg-1"), member("pg-2")];
+        let cut = |protocol: &str, name: &str, ties| {
+            let spec = json!({"podSelector": {}, "policyTypes": ["Egress"],
+                "egress": [{"ports": [{"protocol": protocol, "port": name}]}]});
+            cuts(&world, &policy("x", &spec), ties)
+        };
+        assert_eq!(cut("TCP", "postgresql", Ties::Vital), [leaderless("pg-1")]);
+        assert!(cut("UDP", "dns", Ties::Helpful).is_empty());
+        let told = ["pg-1 could no longer resolve names"];
+        assert_eq!(cut("UDP", "statsd", Ties::Helpful), told);
     }
 }

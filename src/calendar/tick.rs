@@ -97,12 +97,6 @@ impl Schedule {
         self
     }
 
-    /// The text as written.
-    #[must_use]
-    pub fn as_str(&self) -> &str {
-        &self.text
-    }
-
     /// Whether it is an `@every` rather than a cron expression.
     #[must_use]
     pub fn is_beat(&self) -> bool {

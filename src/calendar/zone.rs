@@ -30,12 +30,6 @@ pub struct UnknownZone {
 pub fn zone(name: &str) -> Result<TimeZone, UnknownZone> {
     match ZONES.get(name) {
         Ok(zone) if zone.iana_name() == Some(name) => Ok(zone),
-        // `Etc/UTC` and its kin all answer to `UTC`.
-        Ok(zone)
-            if zone == TimeZone::UTC && ZONES.available().any(|known| known.as_str() == name) =>
-        {
-            Ok(zone)
-        }
         Ok(_) | Err(_) => Err(UnknownZone {
             name: name.to_owned(),
             hint: nearest(name),

@@ -43,3 +43,6 @@ pub use program::Program;
 pub use refusal::Refusal;
 pub use types::{Record, Type};
 pub use value::{Text, Value};
+
+#[cfg(test)]
+mod tests;

@@ -13,6 +13,7 @@ pub struct Program {
     pub(super) step: Step,
     pub(super) output: Type,
     pub(super) reads: Vec<usize>,
+    /// How deep it is nested, counting the variables it reads.
     pub(super) nesting: usize,
 }
 
@@ -33,12 +34,6 @@ impl Program {
     #[must_use]
     pub fn reads(&self, slot: usize) -> bool {
         self.reads.contains(&slot)
-    }
-
-    /// How deep it is nested, counting the variables it reads.
-    #[must_use]
-    pub fn nesting(&self) -> usize {
-        self.nesting
     }
 }
 

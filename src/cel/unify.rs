@@ -8,7 +8,7 @@ pub(super) struct Unifier {
     bound: Vec<Option<Type>>,
 }
 
-/// How deep types are compared; a type nested deeper is taken for `dyn`.
+/// How deep types are compared; what lies deeper fits anything, and no letter stands for a type that has any of it.
 const DEEP: usize = 32;
 
 impl Unifier {
@@ -212,5 +212,32 @@ fn says_no_more(a: &Type, b: &Type) -> bool {
             says_no_more(key, keys) && says_no_more(value, values)
         }
         (a, b) => a == b,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn lists(depth: usize, of: Type) -> Type {
+        (0..depth).fold(of, |item, _| Type::List(Box::new(item)))
+    }
+
+    #[test]
+    fn what_is_nested_too_deep_to_be_compared_is_taken_for_dyn() {
+        let fit = |depth| {
+            Unifier::default().accept(&lists(depth, Type::Int), &lists(depth, Type::String))
+        };
+        assert!(!fit(DEEP - 1));
+        assert!(fit(DEEP));
+    }
+
+    #[test]
+    fn a_letter_never_stands_for_a_type_that_has_it_however_deep() {
+        for depth in [1, DEEP] {
+            let mut types = Unifier::default();
+            let letter = types.fresh();
+            assert!(!types.accept(&lists(depth, letter.clone()), &letter));
+        }
     }
 }

@@ -453,4 +453,19 @@ mod tests {
             assert!(!may_be_run_in(&run, &other), "{}", other.object);
         }
     }
+
+    #[test]
+    fn an_unknown_kind_of_litmus_or_krkn_is_unreadable() {
+        for group in [LITMUS, KRKN] {
+            let unknown = object(&format!("{group}/v1alpha1"), "Moon");
+            let error = read(&unknown, Surroundings::NONE).unwrap_err();
+            assert_eq!(error.field, "kind", "{group}");
+        }
+    }
+
+    #[test]
+    fn the_change_of_what_does_not_act_by_change_does_nothing() {
+        let map = object("v1", "ConfigMap");
+        assert_eq!(read_change(&map, &map), Ok(None));
+    }
 }

@@ -314,4 +314,11 @@ mod tests {
             assert_eq!(read(&spec).unwrap_err().field, field, "{spec}");
         }
     }
+
+    #[test]
+    fn a_prefix_is_at_most_as_long_as_its_address() {
+        let is_read = |block: &str| cidr(&Field::at("cidr", &json!(block))).is_ok();
+        assert_eq!(["10.0.0.1/32", "10.0.0.1/33"].map(is_read), [true, false]);
+        assert_eq!(["fd00::1/128", "fd00::1/129"].map(is_read), [true, false]);
+    }
 }

@@ -245,4 +245,32 @@ mod tests {
         assert_eq!(stacked(false), Overlap::AtMost(1));
         assert_eq!(stacked(true), Overlap::Unbounded);
     }
+
+    #[test]
+    fn schedules_that_never_tick_have_no_gap() {
+        assert_eq!(gap(&["0 0 30 2 *", "0 0 31 4 *"]), NEVER);
+    }
+
+    #[test]
+    fn the_shorter_a_run_the_more_start_before_its_victims_are_back() {
+        let rhythm = Rhythm {
+            gap: Duration::from_mins(1),
+            allows_overlap: false,
+        };
+        for (lifetime, runs) in [
+            (Lifetime::Instant, 5),
+            (Lifetime::For(Duration::from_mins(2)), 3),
+            (Lifetime::Forever, 1),
+        ] {
+            assert_eq!(rhythm.behind(lifetime), Overlap::AtMost(runs));
+        }
+    }
+
+    #[test]
+    fn no_gap_is_long_enough_for_what_never_ends() {
+        let schedules = vec!["* * * * *".to_owned()];
+        let often = recurrence(schedules, String::new(), None, Dialect::Standard).unwrap();
+        assert_eq!(often.lacking_gap(Lifetime::Instant), Some(ASSUMED_RECOVERY));
+        assert_eq!(often.lacking_gap(Lifetime::Forever), None);
+    }
 }

@@ -122,7 +122,7 @@ impl Surroundings {
     }
 
     /// Forgets every object of a kind but those that `keep` wants, by namespace and name.
-    pub fn retain(&mut self, kind: Kind<'_>, keep: impl Fn(&str, &str) -> bool) {
+    fn retain(&mut self, kind: Kind<'_>, keep: impl Fn(&str, &str) -> bool) {
         let known = KINDS.iter().find(|known| **known == kind);
         let places = known.and_then(|known| self.kinds.get_mut(known));
         for (place, names) in places.into_iter().flatten() {

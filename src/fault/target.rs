@@ -32,6 +32,12 @@ impl Target {
             selector_field: field.to_owned(),
         }
     }
+
+    /// Whether its pods are those that its tool has drawn and written down: no mode or value makes them fewer.
+    #[must_use]
+    pub fn is_drawn(&self) -> bool {
+        self.mode_field.starts_with("status.")
+    }
 }
 
 /// A union of pod queries.

@@ -397,4 +397,27 @@ mod tests {
             assert_eq!(stops(&old, &new), expected, "{after}");
         }
     }
+
+    #[test]
+    fn a_spec_where_there_was_none_is_more_than_a_rest() {
+        let before = object("batch/v1", &json!({}), &Value::Null);
+        let after = object("batch/v1", &json!({}), &json!({"suspend": true}));
+        assert!(!rests(&before, &after));
+    }
+
+    #[test]
+    fn records_of_any_type_are_forged_unless_they_are_empty() {
+        for (records, forged) in [
+            (Value::Null, false),
+            (json!({}), false),
+            (json!({"id": "db/pg-0"}), true),
+            (json!(0), true),
+        ] {
+            let kill = Object::new(json!({
+                "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+                "status": {"experiment": {"containerRecords": records}}
+            }));
+            assert_eq!(forged_status(&kill.unwrap()).is_some(), forged, "{records}");
+        }
+    }
 }

@@ -206,3 +206,28 @@ impl Place<'_> {
 fn is_field(key: &str) -> bool {
     key.bytes().all(|it| it.is_ascii_alphanumeric())
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn hashed(value: &Value) -> Value {
+        Hashing::new("salt").value(value, &Place::ROOT, &mut Vec::new())
+    }
+
+    #[test]
+    fn what_is_nested_too_deep_is_left_out() {
+        let nested = |inner: Value| (0..DEEPEST).fold(inner, |it, _| Value::Array(vec![it]));
+        assert_eq!(hashed(&nested(json!(["zebra"]))), nested(json!([null])));
+    }
+
+    #[test]
+    fn a_variable_keeps_the_name_that_expressions_call_it_by() {
+        let named = json!([{"name": "zebra"}]);
+        let after = hashed(&json!({"variables": named, "containers": named}));
+        assert_eq!(after["variables"], named);
+        assert_ne!(after["containers"], named);
+    }
+}

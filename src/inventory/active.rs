@@ -200,3 +200,26 @@ pub(super) fn created(object: &Object) -> Option<jiff::Timestamp> {
     let created = object.root().get("metadata").get("creationTimestamp");
     created.text().ok().flatten()?.parse().ok()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fault::PodQuery;
+
+    #[test]
+    fn an_annotation_leads_to_any_namespace_unless_some_are_named() {
+        let annotated = |of| Selection {
+            queries: vec![PodQuery {
+                namespaces: Namespaces::Annotated {
+                    annotation: ("chaos".to_owned(), "on".to_owned()),
+                    of,
+                },
+                ..PodQuery::default()
+            }],
+            ..Selection::default()
+        };
+        assert_eq!(named(&annotated(None)), None);
+        let of_one = annotated(Some(vec!["db".to_owned()]));
+        assert_eq!(named(&of_one), Some(vec!["db"]));
+    }
+}

@@ -60,17 +60,6 @@ impl Cluster {
         }
     }
 
-    /// Forgets every object of a kind but those that `keep` wants, by namespace and name.
-    pub fn retain(&mut self, group: &str, kind: &str, keep: impl Fn(&str, &str) -> bool) {
-        if let Some(excerpts) = &mut self.excerpts {
-            excerpts.retain((group, kind), &keep);
-        }
-        self.store.retain((group, kind), &keep);
-        if Surroundings::kinds().any(|known| known == (group, kind)) {
-            Arc::make_mut(&mut self.around).retain((group, kind), keep);
-        }
-    }
-
     /// Takes a whole list of a kind at once: what `list` keeps of it stands in the place of what was
     /// kept here, and the kind is known.
     pub fn adopt(&mut self, group: &str, kind: &str, list: Self) {

@@ -248,4 +248,10 @@ mod tests {
             "metadata": {"name": "a", "namespace": "db"}, "data": {}});
         assert_eq!(excerpt(&Object::new(map).unwrap()), None);
     }
+
+    #[test]
+    fn what_is_not_of_the_expected_type_stays_as_it_is() {
+        let odd = json!({"spec": "text", "status": null});
+        assert_eq!(keep(&odd, &["spec/nodeName", "status/phase"]), odd);
+    }
 }

@@ -127,17 +127,6 @@ impl Excerpts {
         }
     }
 
-    pub(super) fn retain(
-        &mut self,
-        (group, kind): (&str, &str),
-        keep: impl Fn(&str, &str) -> bool,
-    ) {
-        let places = self.kinds.get_mut(&(group.to_owned(), kind.to_owned()));
-        for (namespace, names) in places.into_iter().flatten() {
-            Arc::make_mut(names).retain(|name, _| keep(namespace, name));
-        }
-    }
-
     /// Takes what `list` has of a kind in place of what is here.
     pub(super) fn adopt(&mut self, (group, kind): (&str, &str), mut list: Self) {
         let kind = (group.to_owned(), kind.to_owned());

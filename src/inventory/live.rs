@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::active::{created, steps};
 use super::{Active, Inventory, Past, PodId, View, Written};
 use crate::fault::{self, Aim, Experiment, Fault, Lifetime, RUNS_OF_KRKN, Target};
-use crate::object::{Object, ObjectRef};
+use crate::object::{Object, ObjectRef, place};
 
 const LITMUS: &str = "litmuschaos.io";
 const CHAOSBLADE: &str = "chaosblade.io";
@@ -241,7 +241,13 @@ fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
             let hosted = nodes.flat_map(|node| &inventory.node(node).pods);
             hosted.copied().collect()
         }
-        Aim::Isolation(_) | Aim::Unknown(_) => Vec::new(),
+        Aim::Isolation(isolation) => {
+            let policy = &isolation.policy;
+            let there = inventory.placed.index.span(place(&policy.namespace));
+            let selects = |pod: &PodId| policy.pods.matches(&inventory.pod(*pod).labels);
+            there.map(PodId).filter(selects).collect()
+        }
+        Aim::Unknown(_) => Vec::new(),
     };
     let group = |pod: &PodId| inventory.group(inventory.pod(*pod).group);
     pods.iter().any(|pod| group(pod).database.is_some())

@@ -139,29 +139,6 @@ impl Store {
         }
     }
 
-    /// Forgets every object of a kind but those that `keep` wants, by namespace and name.
-    pub(super) fn retain(&mut self, kind: (&str, &str), keep: impl Fn(&str, &str) -> bool) {
-        if kind == kinds::POD {
-            keep_in(&mut self.pods, &keep);
-        } else if kind == kinds::SERVICE {
-            keep_in(&mut self.services, &keep);
-        } else if kind == kinds::BUDGET {
-            keep_in(&mut self.budgets, &keep);
-        } else if kind == kinds::NODE {
-            self.nodes.retain(|name, _| keep("", name));
-        } else if kind == kinds::NAMESPACE {
-            self.namespaces.retain(|name, _| keep("", name));
-        } else if let Some(places) = of_kind_mut(&mut self.workloads, kind) {
-            // Of what has no namespace nothing but an owner could be here, and that is of one.
-            keep_in(places, &|place, name| keep(place, name) || keep("", name));
-        }
-        if let Some(places) = of_kind_mut(&mut self.objects, kind) {
-            for names in places.values_mut() {
-                names.retain(|name, object| keep(&object.reference().namespace, name));
-            }
-        }
-    }
-
     /// Takes what `list` keeps of a kind in place of what is kept here.
     pub(super) fn adopt(&mut self, kind: (&str, &str), list: Self) {
         if kind == kinds::POD {
@@ -319,11 +296,4 @@ fn take<T>(places: &mut ByPlace<T>, place: &str, name: &str) {
             places.remove(place);
         }
     }
-}
-
-fn keep_in<T>(places: &mut ByPlace<T>, keep: &impl Fn(&str, &str) -> bool) {
-    for (place, names) in places.iter_mut() {
-        names.retain(|name, _| keep(place, name));
-    }
-    places.retain(|_, names| !names.is_empty());
 }

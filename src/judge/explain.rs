@@ -360,3 +360,18 @@ impl Suggestion {
         format!("it would be allowed with {}", changes.join(", "))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_share_is_told_with_its_bound_and_an_end_that_has_passed_as_that() {
+        let bounded = Mode::Nearest {
+            percent: 50,
+            most: 2,
+        };
+        assert_eq!(mode(bounded), "50 percent, at most 2");
+        assert_eq!(lasting(Lifetime::Never), "never, since its end has passed");
+    }
+}

@@ -284,4 +284,25 @@ mod tests {
         assert_eq!(of(&same), Occasion::Pass("it is being deleted"));
         assert!(matches!(of(&other), Occasion::Injection(_)));
     }
+
+    #[test]
+    fn neither_a_connection_to_a_pod_nor_its_binding_injects_anything() {
+        for (operation, subresource, kind, why) in [
+            (
+                Operation::Connect,
+                "attach",
+                "PodAttachOptions",
+                "a connection",
+            ),
+            (Operation::Create, "binding", "Binding", "a subresource"),
+        ] {
+            let object = Object::new(json!({"apiVersion": "v1", "kind": kind})).unwrap();
+            let request = Request {
+                operation,
+                subresource: subresource.to_owned(),
+                ..Request::create(object, User::named("jane"))
+            };
+            assert_eq!(occasion(&request, Accounts::BUILT_IN), Occasion::Pass(why));
+        }
+    }
 }

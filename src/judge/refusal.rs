@@ -140,3 +140,29 @@ fn refusal(
         exempted_by: None,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::judge::Decision;
+    use crate::request::User;
+
+    #[test]
+    fn without_a_policy_only_what_is_forbidden_is_denied() {
+        let job = Object::new(json!({"apiVersion": "batch/v1", "kind": "Job"})).unwrap();
+        let request = Request::create(job, User::named("jane"));
+        let none = PolicySet::default();
+        let refused = refuse(&none, &request, Reason::InventoryUnavailable, "no answer");
+        assert_eq!(refused.decision, Decision::Allow);
+        let forbidden = forbid(&request, Reason::NotOfItsRun, "metadata", "it is late");
+        assert_eq!(forbidden.decision, Decision::Deny);
+        let found = &forbidden.violations[0];
+        assert_eq!(found.reason, Reason::NotOfItsRun);
+        assert_eq!(
+            [found.policy.as_str(), found.field.as_str()],
+            ["", "metadata"]
+        );
+    }
+}

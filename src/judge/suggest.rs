@@ -171,7 +171,8 @@ impl Trial<'_> {
     /// The targets of the experiment that draw pods, each once.
     fn targets(self, experiment: &Experiment) -> Vec<Draws<'_>> {
         let mut found: Vec<Draws> = Vec::new();
-        for target in experiment.faults.iter().flat_map(targets) {
+        let all = experiment.faults.iter().flat_map(targets);
+        for target in all.filter(|it| !it.is_drawn()) {
             let draws = Draws::of(target, self.court, experiment.tool);
             if !found
                 .iter()

@@ -271,4 +271,10 @@ mod tests {
         let value = json!({"a": null});
         assert!(!Field::at("", &value).get("a").is_set());
     }
+
+    #[test]
+    fn what_is_absent_has_no_keys() {
+        let value = json!({"a": 1});
+        assert_eq!(Field::at("", &value).get("b").keys().unwrap().count(), 0);
+    }
 }

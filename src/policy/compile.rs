@@ -480,4 +480,12 @@ mod tests {
         assert_eq!(edition(1), edition(1));
         assert_ne!(edition(1), edition(2));
     }
+
+    #[test]
+    fn a_policy_has_a_name() {
+        let mut nameless = policy(&json!({})).value().clone();
+        nameless["metadata"] = json!({"generateName": "production-"});
+        let problem = read::<Value>(&Object::new(nameless).unwrap()).unwrap_err();
+        assert_eq!(problem.field, "metadata.name");
+    }
 }

@@ -58,6 +58,10 @@ impl<'a> Culprit<'a> {
                 field: self.selector_field(),
                 phrase: "a selection without any of them would be allowed".to_owned(),
             },
+            Aim::Pods(target) if target.is_drawn() => Remedy {
+                field: self.selector_field(),
+                phrase: format!("its pods are drawn already; a new one that hits {pods}"),
+            },
             Aim::Pods(target) if self.alone => self.draw(context, target, (permitted, size)),
             Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
                 Remedy {

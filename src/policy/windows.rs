@@ -194,3 +194,23 @@ fn backup_schedule(text: &str, named: Option<&str>) -> Result<Schedule, Unreadab
         .or_else(|_| Schedule::parse(text, Dialect::Seconds, &zone))
         .map_err(|error| refused(&error))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_days_are_those_of_the_calendar() {
+        let days = [
+            Day::Mon,
+            Day::Tue,
+            Day::Wed,
+            Day::Thu,
+            Day::Fri,
+            Day::Sat,
+            Day::Sun,
+        ];
+        let numbers = days.map(|day| weekday(day).to_monday_one_offset());
+        assert_eq!(numbers, [1, 2, 3, 4, 5, 6, 7]);
+    }
+}

@@ -377,6 +377,12 @@ mod tests {
     fn a_reservation_says_whose_it_is_and_since_when() {
         let told = "PodChaos db/kill is in the cluster since ten and counts as live";
         assert_eq!(kill("", "one").to_string(), told);
+        let over = Reservation {
+            state: State::Releasing,
+            ..kill("", "one")
+        };
+        let told = "is over, and its victims are not all back, since ten and counts as live";
+        assert_eq!(over.to_string(), format!("PodChaos db/kill {told}"));
     }
 
     #[test]

@@ -138,20 +138,38 @@ fn nodes(victims: &[Victim<'_>], name: &str) -> Aim {
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use serde_json::json;
 
     use super::*;
+
+    const VICTIM: Victim<'static> = Victim {
+        namespace: "db",
+        name: "pg-1",
+        node: "node-1",
+    };
 
     #[test]
     fn a_stress_is_one_of_nodes_and_takes_all_that_it_may() {
         let stress = json!({"stress": {"duration": "60s", "image": "stress:1", "command": ["stress"],
             "limits": {"cpu": "1", "memory": "1Gi"}}});
         let native: NativeSpec = serde_json::from_value(stress).unwrap();
-        let found = experiment(&native, &ObjectRef::default(), &[]);
+        let found = experiment(&native, &ObjectRef::default(), &[VICTIM]);
         let fault = &found.faults[0];
         assert_eq!(fault.action, Action::NodeStress);
         let taken = (fault.intensity.cpu_percent, fault.intensity.memory_percent);
         assert_eq!(taken, (Some(100), Some(100)));
+        let hosts = NodeTarget {
+            nodes: Some(NodeQuery {
+                names: vec!["node-1".to_owned()],
+                ..NodeQuery::default()
+            }),
+            hosting: None,
+            mode: Mode::All,
+            field: "spec.native.stress".to_owned(),
+        };
+        assert_eq!(fault.aim, Aim::Nodes(hosts));
     }
 
     #[test]
@@ -165,5 +183,16 @@ mod tests {
             let native: NativeSpec = serde_json::from_value(native).unwrap();
             assert_eq!(wanted(&native, 3), expected, "{delete}");
         }
+    }
+
+    #[test]
+    fn who_is_scaled_away_is_down_for_as_long_as_it_lasts() {
+        let scale = json!({"scale": {"by": 1, "duration": "90s"}});
+        let native: NativeSpec = serde_json::from_value(scale).unwrap();
+        let found = experiment(&native, &ObjectRef::default(), &[VICTIM]);
+        let fault = &found.faults[0];
+        assert_eq!((fault.action, fault.effect), (Action::Scale, Effect::Down));
+        assert_eq!(fault.aim, pods(&[VICTIM]));
+        assert_eq!(fault.lifetime, Lifetime::For(Duration::from_secs(90)));
     }
 }

@@ -34,16 +34,6 @@ impl Type {
             _ => Self::Text,
         }
     }
-
-    fn accepts(self, value: &Value) -> bool {
-        match self {
-            Self::Text => value.is_string(),
-            Self::Integer => value.is_i64() || value.is_u64(),
-            Self::Float => value.is_number(),
-            Self::Boolean => value.is_boolean(),
-            Self::Null => value.is_null(),
-        }
-    }
 }
 
 /// A scalar without a value in JSON.
@@ -64,20 +54,17 @@ pub(super) fn plain(text: &str) -> Result<Value, NoValue> {
 
 /// What a scalar with an explicit tag means.
 pub(super) fn tagged(wanted: Type, text: &str) -> Result<Value, NoValue> {
-    if wanted == Type::Text {
-        return Ok(Value::from(text));
-    }
+    let (accepts, expected): (fn(&Value) -> bool, &str) = match wanted {
+        Type::Text => return Ok(Value::from(text)),
+        Type::Integer => (|it| it.is_i64() || it.is_u64(), "a whole number"),
+        Type::Float => (Value::is_number, "a number"),
+        Type::Boolean => (Value::is_boolean, "true or false"),
+        Type::Null => (Value::is_null, "null"),
+    };
     let value = plain(text)?;
-    if wanted.accepts(&value) {
+    if accepts(&value) {
         return Ok(value);
     }
-    let expected = match wanted {
-        Type::Text => "a string",
-        Type::Integer => "a whole number",
-        Type::Float => "a number",
-        Type::Boolean => "true or false",
-        Type::Null => "null",
-    };
     Err(NoValue(format!(
         "{text:?}, expected {expected}, as its tag says"
     )))
@@ -264,6 +251,10 @@ mod tests {
         assert_eq!(tagged(Type::Integer, "5"), Ok(json!(5)));
         assert_eq!(tagged(Type::Float, "5"), Ok(json!(5)));
         assert_eq!(tagged(Type::Boolean, "yes"), Ok(json!(true)));
+        assert_eq!(tagged(Type::Null, "~"), Ok(json!(null)));
+        for wanted in [Type::Float, Type::Boolean, Type::Null] {
+            assert!(tagged(wanted, "many").is_err(), "{wanted:?}");
+        }
         let refused = tagged(Type::Integer, "many").unwrap_err().0;
         assert_eq!(
             refused,

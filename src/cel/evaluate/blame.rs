@@ -96,6 +96,10 @@ mod tests {
             ("{'a': 1}.b == 1 && true", "{'a': 1}.b"),
             ("true ? {'a': 1}['c'] > 0 : 1 / 0 == 1", "{'a': 1}['c']"),
             ("[1, 0].map(x, 1 / x).size() > 0", "[1, 0].map(x, 1 / x)"),
+            ("optional.of(1 / 0).optMap(x, x).hasValue()", "1 / 0"),
+            ("[1, 1 / 0].size() > 0", "1 / 0"),
+            ("{1: 1 / 0}.size() > 0", "1 / 0"),
+            ("{1 / 0: 1}.size() > 0", "1 / 0"),
         ];
         for (expression, part) in blamed {
             let program = Environment::default().compile(expression).unwrap();

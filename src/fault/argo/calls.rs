@@ -335,4 +335,11 @@ mod tests {
         assert!(has_room(MOST_CALLS));
         assert!(!has_room(MOST_CALLS + 1));
     }
+
+    #[test]
+    fn no_step_is_followed_once_the_room_is_used_up() {
+        let template = json!({"steps": [[{"template": "a"}, {"template": "b"}]]});
+        let calls = |room| of_template(&template, "", &Scope::default(), &mut Room(room)).len();
+        assert_eq!([0, 1 << 20].map(calls), [0, 2]);
+    }
 }

@@ -276,6 +276,8 @@ mod tests {
         ));
         assert!(!meddles("kubectl get pods && kubectl -n db apply -f x"));
         assert!(meddles("kubectl -n db delete pods --all"));
+        assert!(meddles("cat victims | xargs kubectl delete"));
+        assert!(!meddles("kubectl --help"));
         assert!(meddles("kubectl delete chaosengine x; kubectl drain n1"));
         assert!(meddles("kubectl --context a drain n1"));
         assert!(meddles("run([\"kubectl\", \"delete\", \"pod\", name])"));

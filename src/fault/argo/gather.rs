@@ -278,4 +278,20 @@ mod tests {
         let found: Vec<String> = within(&value).into_iter().map(|it| it.0).collect();
         assert_eq!(found, ["c[0]"]);
     }
+
+    #[test]
+    fn chaos_in_too_many_texts_is_refused_and_what_has_no_kind_is_no_object() {
+        let found = |manifest: String| {
+            let piece = Piece {
+                path: String::new(),
+                content: json!({"resource": {"manifest": manifest}}),
+                runs: Overlap::AtMost(1),
+            };
+            gather(&[piece], "db", 0).map(|it| it.found.len())
+        };
+        let chaos = "{apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos}".to_owned();
+        let wrapped = (0..=DEEPEST).fold(chaos, |text, _| json!([text]).to_string());
+        assert!(found(wrapped).is_err());
+        assert_eq!(found("{apiVersion: v1, kind: ''}".to_owned()), Ok(0));
+    }
 }

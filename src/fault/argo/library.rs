@@ -213,4 +213,17 @@ mod tests {
             assert_eq!(why.contains("cannot be seen through"), open, "{why}");
         }
     }
+
+    #[test]
+    fn a_template_has_the_retries_of_its_workflow_and_the_default_lists_beside_its_own() {
+        let spec = json!({
+            "retryStrategy": {"limit": 2},
+            "templateDefaults": {"sidecars": [{"name": "b"}]},
+            "templates": [{"sidecars": [{"name": "a"}]}]
+        });
+        let expected = json!({
+            "retryStrategy": {"limit": 2}, "sidecars": [{"name": "a"}, {"name": "b"}]
+        });
+        assert_eq!(*Library::new(None, &spec, "spec").templates[0], expected);
+    }
 }

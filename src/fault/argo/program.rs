@@ -283,4 +283,15 @@ mod tests {
         let both = volumes([&first, &second].into_iter());
         assert_eq!(both, json!([{"name": "a", "emptyDir": {}}, {"name": "b"}]));
     }
+
+    #[test]
+    fn a_field_of_a_pod_is_told_by_its_place_in_the_template() {
+        for (field, expected) in [
+            ("spec.containers[0].args", "t.script.args"),
+            ("spec.nodeName", "t.nodeName"),
+            ("metadata.labels", "t.script: metadata.labels"),
+        ] {
+            assert_eq!(moved(field, "t", "t.script"), expected);
+        }
+    }
 }

@@ -244,4 +244,22 @@ mod tests {
             assert_eq!(filled, expected, "pg and {inner}");
         }
     }
+
+    #[test]
+    fn a_value_for_which_there_is_no_room_is_untold() {
+        let template = json!({"inputs": {"parameters": [{"name": "app", "value": "pg"}]}});
+        for (room, expected) in [(ENTRY - 1, UNTOLD), (1 << 20, "pg")] {
+            let called = Scope::default().inside(&template, &Value::Null, &mut Room(room));
+            let scope = called.with_item(&json!({"app": "pg"}), &mut Room(room));
+            for name in ["{{inputs.parameters.app}}", "{{item.app}}"] {
+                assert_eq!(scope.fill(name, &mut Room(1 << 20)), expected, "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn braces_that_are_not_closed_stand_for_themselves() {
+        let filled = Scope::default().fill("{{a}} and {{b", &mut Room(1 << 20));
+        assert_eq!(filled.strip_prefix(UNTOLD), Some(" and {{b"));
+    }
 }

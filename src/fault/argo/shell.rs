@@ -227,10 +227,16 @@ mod tests {
             ("$_x y", "X y"),
             ("$$-$@", "X-X"),
             ("a `k 1` b", "a X b"),
+            ("a $(k $(l) 1) b", "a X b"),
             ("5 $ b", "5 $ b"),
         ] {
             let expected = expected.replace('X', UNTOLD);
             assert_eq!(expanded(text, &[]), expected, "{text}");
         }
+    }
+
+    #[test]
+    fn a_here_string_announces_no_document() {
+        assert_eq!(parts("cat <<<'a b'\necho 'c'").quoted, ["a b", "c"]);
     }
 }

@@ -347,4 +347,10 @@ mod tests {
         assert_eq!(lifetime("pod-failure"), Lifetime::Forever);
         assert_eq!(lifetime("pod-kill"), Lifetime::Instant);
     }
+
+    #[test]
+    fn a_percentage_is_rounded_up_and_what_is_no_number_is_all() {
+        let numbers = [-1.0, 0.1, 250.0, f64::NAN];
+        assert_eq!(numbers.map(whole_percent), [0, 1, 100, 100]);
+    }
 }

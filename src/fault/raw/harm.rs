@@ -314,4 +314,14 @@ mod tests {
         assert_eq!(harm(("apps", "*"), "delete", &[]), Harm::Data);
         assert_eq!(harm((GROUP, "*"), "delete", &[]), Harm::None);
     }
+
+    #[test]
+    fn every_verb_on_one_resource_is_told_in_words() {
+        let permitted = Permitted {
+            harm: Harm::Data,
+            verb: "*".to_owned(),
+            resource: "pods".to_owned(),
+        };
+        assert_eq!(permitted.to_string(), "do anything to pods");
+    }
 }

@@ -372,4 +372,30 @@ mod tests {
         assert!(told(&["a", "b", "c", "d"]).ends_with("do anything in d"));
         assert!(told(&["a", "b", "c", "d", "e"]).ends_with("do anything in d, ..."));
     }
+
+    #[test]
+    fn a_binding_whose_subjects_cannot_be_read_is_about_every_account() {
+        let account = Account {
+            namespace: "db",
+            name: "x",
+        };
+        for (more, expected) in [
+            (json!({"subjects": "y"}), true),
+            (json!({"subjects": [{"kind": "Robot", "name": "y"}]}), true),
+            (json!({"subjects": [{"kind": "User", "name": "y"}]}), false),
+        ] {
+            let binding = object("RoleBinding", &json!({"name": "x"}), &more);
+            assert_eq!(account.is_bound(&binding), expected, "{more}");
+        }
+    }
+
+    #[test]
+    fn a_role_that_gathers_by_an_unreadable_selector_permits_anything() {
+        let selector = json!({"matchExpressions": [{"key": "team", "operator": "Near"}]});
+        let gathers = json!({"aggregationRule": {"clusterRoleSelectors": [selector]}});
+        let whole = object("ClusterRole", &json!({"name": "whole"}), &gathers);
+        let found = aggregated(&whole, Surroundings::NONE);
+        let mut permitted = found.iter().flat_map(Rule::harms);
+        assert!(permitted.any(|it| it.harm == Harm::Anything));
+    }
 }

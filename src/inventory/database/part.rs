@@ -223,4 +223,10 @@ mod tests {
         assert!(!backs_up("metrics", "mysql"));
         assert!(!backs_up("update-job", "postgresql-ha"));
     }
+
+    #[test]
+    fn only_the_word_for_a_part_is_taken_off_a_name() {
+        let names = ["shop-db-primary", "shop-db-arbiter", "shop-db", "data"];
+        assert_eq!(names.map(stem), ["shop-db", "shop-db", "shop-db", "data"]);
+    }
 }

@@ -261,6 +261,7 @@ mod tests {
                 false,
             ),
             (json!({"labelSelector": {}}), true),
+            (json!({"labelSelector": "app=web"}), false),
             (json!({"orLabelSelectors": [{}]}), false),
             (json!({"resourcePolicy": {"name": "skip"}}), false),
             (json!({"snapshotVolumes": false}), false),

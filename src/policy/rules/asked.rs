@@ -98,3 +98,22 @@ fn operation(operation: Operation) -> &'static str {
         Operation::Connect => "CONNECT",
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn operations_are_spelled_as_the_api_server_does() {
+        let all = [
+            Operation::Create,
+            Operation::Update,
+            Operation::Delete,
+            Operation::Connect,
+        ];
+        assert_eq!(
+            all.map(operation),
+            ["CREATE", "UPDATE", "DELETE", "CONNECT"]
+        );
+    }
+}

@@ -302,14 +302,21 @@ mod tests {
     fn only_a_mode_that_counts_has_a_number() {
         let modes = [Mode::One, Mode::All, Mode::Fixed(3), Mode::Percent(50)];
         assert_eq!(modes.map(number), [None, None, Some(3), Some(50)]);
+        let shares = [Mode::UpToPercent(20), Mode::AtLeastOne(30)];
+        assert_eq!(shares.map(number), [Some(20), Some(30)]);
     }
 
     #[test]
     fn modes_and_tools_are_spelled_as_rules_compare_them() {
         let modes = [Mode::One, Mode::All, Mode::Fixed(3), Mode::Percent(50)];
         assert_eq!(modes.map(mode), ["one", "all", "fixed", "fixed-percent"]);
+        assert_eq!(mode(Mode::UpToPercent(50)), "random-max-percent");
         let tools = [Tool::ChaosMesh, Tool::Litmus, Tool::Kubernetes];
         assert_eq!(tools.map(tool), ["ChaosMesh", "Litmus", "Kubernetes"]);
+        let tools = [Tool::Argo, Tool::ChaosBlade, Tool::Krkn];
+        assert_eq!(tools.map(tool), ["Argo", "ChaosBlade", "Krkn"]);
+        let tools = [Tool::KubeMonkey, Tool::Chaoskube];
+        assert_eq!(tools.map(tool), ["KubeMonkey", "Chaoskube"]);
     }
 
     #[test]
@@ -329,5 +336,27 @@ mod tests {
         };
         let labels = format!("{:?}", goal.labels());
         assert_eq!(labels, r#"[String("app=pg")]"#);
+    }
+
+    #[test]
+    fn namespaces_that_have_to_be_annotated_are_told_where_they_are_named() {
+        for (of, expected) in [
+            (Some(vec!["db".to_owned()]), Some(BTreeSet::from(["db"]))),
+            (None, None),
+        ] {
+            let annotation = ("chaos-mesh.org/inject".to_owned(), "enabled".to_owned());
+            let queries = [PodQuery {
+                namespaces: Namespaces::Annotated { annotation, of },
+                ..PodQuery::default()
+            }];
+            let goal = Goal {
+                of: "Pods",
+                field: "spec.selector",
+                mode: Mode::All,
+                queries: &queries,
+                nodes: None,
+            };
+            assert_eq!(goal.namespaces(), expected);
+        }
     }
 }

@@ -278,4 +278,20 @@ mod tests {
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
         assert_eq!(found[0].message, text);
     }
+
+    #[test]
+    fn a_rule_fails_that_gives_no_bool_after_all() {
+        let rule = json!({"name": "odd", "expression": "([true] + dyn([1]))[1]"});
+        let policies = PolicySet::compile(&[policy(&json!({"rules": [rule]}))]).unwrap();
+        let found = evaluate(&policies, &Fixture::new(3, 1).case());
+        assert_eq!(found[0].reason, Reason::RuleFailed);
+        assert!(found[0].message.contains("it gives int, no bool"));
+    }
+
+    #[test]
+    fn a_long_expression_is_cut_between_its_letters() {
+        let most = "ž".repeat(super::LONGEST_SHOWN);
+        assert_eq!(super::shown(&most), most);
+        assert_eq!(super::shown(&format!("{most}ž")), format!("{most}…"));
+    }
 }

@@ -302,4 +302,12 @@ mod tests {
             from_value::<Permit>(json!(wrong)).unwrap_err();
         }
     }
+
+    #[test]
+    fn a_count_is_written_as_it_was_read() {
+        for written in [json!(2), json!("60%")] {
+            let count: Count = from_value(written.clone()).unwrap();
+            assert_eq!(to_value(count).unwrap(), written);
+        }
+    }
 }

@@ -208,7 +208,7 @@ mod tests {
 
     use super::super::fixture::{made, run, seen, sighting};
     use super::*;
-    use crate::schedule::observed::Observed;
+    use crate::schedule::observed::{Observed, Subject};
 
     /// What is seen while the operator of the database is at work.
     fn busy() -> Observed {
@@ -325,5 +325,40 @@ mod tests {
         });
         let expected = ["NotHealthy", "NotInjected"].map(|it| Some(it.to_owned()));
         assert_eq!(reasons, expected);
+    }
+
+    #[test]
+    fn what_was_begun_goes_on_only_while_the_database_is_seen_to_bear_it() {
+        let now = Timestamp::UNIX_EPOCH;
+        let mut seen = seen(Sight::Seen(true));
+        let mut promoted = seen.subject.seen().unwrap().clone();
+        let mut needed = promoted.clone();
+        promoted.has_primary = true;
+        promoted.members[0].primary = true;
+        needed.minimum = 1;
+        for (subject, expected) in [
+            (Sight::Blind("no answer".to_owned()), None),
+            (Sight::Seen(promoted), Some("TargetDrift")),
+            (Sight::Seen(needed), Some("InsufficientHealthyReplicas")),
+        ] {
+            seen.subject = subject;
+            let step = crate::schedule::advance(&run(true, now), &seen, now);
+            assert!(!step.effects.contains(&Effect::Apply), "{expected:?}");
+            let reason = step.status.revert.map(|it| it.reason);
+            assert_eq!(reason.as_deref(), expected);
+        }
+    }
+
+    #[test]
+    fn what_was_asked_for_is_reverted_where_its_target_is_gone() {
+        let now = Timestamp::UNIX_EPOCH;
+        let mut run = run(false, now);
+        run.status.inject_by = Some(Moment(now + Duration::from_secs(1)));
+        let mut seen = seen(Sight::Seen(true));
+        seen.subject = Sight::Seen(Subject::default());
+        let mut turn = Turn::new(&run, &seen, now);
+        assert!(!may_begin(&mut turn));
+        assert_eq!(turn.next.phase, PhaseWord::Reverting);
+        assert_eq!(turn.next.message.as_deref(), Some("pg-1 is gone"));
     }
 }

@@ -317,4 +317,39 @@ mod tests {
         });
         assert_eq!(reasons, [None, Some("Unstable".to_owned())]);
     }
+
+    #[test]
+    fn no_backup_is_good_that_is_not_known_to_be_finished() {
+        let (now, hour) = (Timestamp::UNIX_EPOCH, Duration::from_hours(1));
+        let run = run(false, now);
+        let mut seen = seen(Sight::Seen(false));
+        let to_come = Backup::At {
+            finished: now + Duration::from_hours(24),
+            own: false,
+        };
+        for (newest, expected) in [
+            (to_come, ResultWord::Unknown),
+            (Backup::Running, ResultWord::Waiting),
+            (Backup::Failed("no room".to_owned()), ResultWord::Unknown),
+            (Backup::Unknown("no answer".to_owned()), ResultWord::Unknown),
+            (Backup::Never, ResultWord::Bad),
+        ] {
+            seen.backup = newest;
+            let found = backup(&Turn::new(&run, &seen, now), hour);
+            assert_eq!(found.result, expected, "{}", found.seen);
+        }
+    }
+
+    #[test]
+    fn one_good_look_is_enough_where_no_while_is_asked_for() {
+        let now = Timestamp::UNIX_EPOCH;
+        let mut run = run(false, now);
+        run.status.phase = PhaseWord::Preflight;
+        run.plan.backup = BackupWord::Never;
+        run.plan.stable_before = Duration::ZERO;
+        let seen = seen(Sight::Seen(false));
+        let mut turn = Turn::new(&run, &seen, now);
+        step(&mut turn);
+        assert_eq!(turn.next.phase, PhaseWord::Reserving);
+    }
 }

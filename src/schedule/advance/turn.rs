@@ -385,4 +385,12 @@ mod tests {
         });
         assert_eq!(reasons, [None, Some("TooLate")]);
     }
+
+    #[test]
+    fn an_instant_that_is_not_known_is_longer_ago_than_any_deadline() {
+        let run = run(false, Timestamp::UNIX_EPOCH);
+        let seen = seen(Sight::Seen(false));
+        let turn = Turn::new(&run, &seen, Timestamp::UNIX_EPOCH);
+        assert_eq!(turn.since(None), Duration::MAX);
+    }
 }

@@ -427,4 +427,19 @@ mod tests {
         let list = json!([{"likelihood": "High", "business_impact": "Medium"}]);
         assert_eq!(read(&list, None).scenarios[0].risk(), 6);
     }
+
+    #[test]
+    fn what_is_no_list_of_maps_is_an_error() {
+        for (document, field, message) in [
+            (json!({"scenario": "Outage"}), "", "no list of scenarios"),
+            (json!(["Outage"]), "[0]", "no map"),
+        ] {
+            let expected = Finding {
+                level: Level::Error,
+                field: field.to_owned(),
+                message: message.to_owned(),
+            };
+            assert_eq!(read(&document, None).findings, [expected]);
+        }
+    }
 }

@@ -137,4 +137,18 @@ mod tests {
             assert_eq!(seconds.as_deref(), Some(expected), "{env} {lifetime:?}");
         }
     }
+
+    #[test]
+    fn names_need_exactly_one_experiment_whose_environment_is_a_list() {
+        let delete: NativeSpec = serde_json::from_value(json!({"podDelete": {}})).unwrap();
+        let read = native::experiment(&delete, &ObjectRef::default(), &[]);
+        for (experiments, found) in [
+            (Value::Null, "absent"),
+            (json!([{"name": "a"}, {"name": "b"}]), "2 experiments"),
+            (json!([{"spec": {"components": {"env": {}}}}]), "no list"),
+        ] {
+            let mut engine = json!({"spec": {"experiments": experiments}});
+            assert_eq!(pin(&mut engine, &[], &read).unwrap_err().found, found);
+        }
+    }
 }

@@ -257,6 +257,7 @@ fn loose(experiment: &Experiment, victims: &[Victim<'_>], inventory: &Inventory)
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::inventory::Origin;
 
     #[test]
     fn who_is_at_the_far_end_of_the_traffic_is_not_counted() {
@@ -268,5 +269,16 @@ mod tests {
         let delay = object(&delay, "db", "drill").unwrap();
         let read = experiment(&delay, Surroundings::NONE).unwrap();
         assert_eq!(wanted(&read, 3), 1);
+    }
+
+    #[test]
+    fn what_still_draws_among_its_victims_is_not_pinned() {
+        let kill = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+            "spec": {"action": "pod-kill", "mode": "one", "selector": {"pods": {"db": ["pg-1"]}}}});
+        let objects = [object(&kill, "db", "drill").unwrap()];
+        let read = experiment(&objects[0], Surroundings::NONE).unwrap();
+        let inventory = Inventory::from_objects(&objects, Origin::Recorded);
+        let found = loose(&read, &[], &inventory);
+        assert_eq!(found.as_deref(), Some("some of them only"));
     }
 }

@@ -320,4 +320,31 @@ mod tests {
         let turnout = timetable.turn(&handled("03T10:00:00"), &around, at("03T10:10:00"));
         assert!(matches!(turnout.wanted, Wanted::Run { .. }));
     }
+
+    #[test]
+    fn what_is_suspended_skips_its_tick_and_tells_of_none_to_come() {
+        let timetable = Timetable {
+            suspended: true,
+            ..daily()
+        };
+        let (before, none) = (handled("02T10:00:00"), Circumstances::default());
+        let due = timetable.turn(&before, &none, at("03T10:00:01"));
+        assert_eq!(skipped(&due), "Suspended");
+        assert!(due.status.next_ticks.is_empty());
+    }
+
+    #[test]
+    fn a_tick_that_is_put_off_is_kept_until_then() {
+        let timetable = Timetable {
+            jitter: Duration::from_mins(2),
+            ..daily()
+        };
+        let (tick, none) = (at("03T10:00:00"), Circumstances::default());
+        let begins = tick + timetable.delay(tick);
+        let early = timetable.turn(&handled("02T10:00:00"), &none, tick);
+        assert_eq!((early.wanted, early.wake), (Wanted::Nothing, Some(begins)));
+        let due = timetable.turn(&early.status, &none, begins);
+        let name = timetable.run_name(tick);
+        assert_eq!(due.wanted, Wanted::Run { name, tick });
+    }
 }

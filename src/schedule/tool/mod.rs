@@ -156,6 +156,11 @@ mod tests {
             (&fail, json!({}), ToolState::Beginning),
             (
                 &fail,
+                json!({"experiment": {"desiredPhase": "Stop", "containerRecords": "none"}}),
+                ToolState::Beginning,
+            ),
+            (
+                &fail,
                 records("Run", &["Not Injected"]),
                 ToolState::Beginning,
             ),
@@ -275,6 +280,11 @@ mod tests {
                 "Job",
                 json!({"conditions": [{"type": "Complete", "status": "True"}]}),
                 ToolState::Over,
+            ),
+            (
+                "Job",
+                json!({"conditions": [{"type": "Failed", "status": "True"}]}),
+                ToolState::Failed("its Job failed".to_owned()),
             ),
             ("NetworkPolicy", json!({}), ToolState::InEffect),
         ];

@@ -69,6 +69,11 @@ impl Url {
         ] {
             budget.charge_text(part.len())?;
         }
+        budget.charge_text(self.host.len())?;
+        if let Some((name, password)) = &self.user {
+            budget.charge_text(name.len())?;
+            budget.charge_text(password.as_ref().map_or(0, Vec::len))?;
+        }
         Ok(self == other)
     }
 
