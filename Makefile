@@ -110,12 +110,12 @@ mutants: ## change the code that decides one place at a time, and name each chan
 
 # What only tests on a control plane reach is not counted. Some lines of `server` and `cli` need one; those of the core have
 # no such excuse.
-coverage: ## tell how many of all lines the tests reach, and name each line of the core that none does
+coverage: ## tell how many of all lines the tests reach, and fail on a line of the core that none does, unless tests/coverage/explained says why
 	rustup component add llvm-tools-preview
 	tools=$$(.ci/tools cargo-llvm-cov); export PATH="$$tools:$$PATH" FIREBREAK_CASES="$${FIREBREAK_CASES:-10000}"; \
-	cargo llvm-cov --locked --lib --bins --test main --no-report --no-fail-fast; \
-	cargo llvm-cov report --ignore-filename-regex '/src/(server|cli)/' --show-missing-lines; \
-	echo "server and cli included:"; cargo llvm-cov report | tail -n 1
+	lcov="$${CARGO_TARGET_DIR:-target}/lcov.info"; \
+	cargo llvm-cov --locked --lib --bins --test main --no-fail-fast --lcov --output-path "$$lcov"; \
+	tests/coverage/report "$$lcov"
 
 bench: ## measure how long reading, judging and evaluating rules take
 	cargo bench --locked --bench judge --bench readers --bench rules
