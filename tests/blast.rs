@@ -76,6 +76,11 @@ fn the_blast_radius_of_chaos_mesh_objects_is_what_brute_force_finds() {
     compare(crate::worst_case::cases() / 4, faults::chaos_mesh);
 }
 
+#[test]
+fn of_what_whole_nodes_feel_brute_force_finds_no_more_than_the_blast_radius() {
+    compare(crate::worst_case::cases() / 10, faults::spreading);
+}
+
 /// The experiment with one of its faults drawing more, or more often, and those of the same field
 /// with it: who shared a draw still does.
 fn larger(rng: &mut Rng, experiment: &Experiment) -> Experiment {

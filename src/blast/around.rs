@@ -66,21 +66,24 @@ impl Around<'_> {
     fn parted(&self, choice: Choice) -> Vec<Victims> {
         let Choice { candidates, most } = choice;
         let nodes = self.nodes(&candidates);
-        let is_alone = |pod: &u32| self.hosts(*pod).is_empty();
+        let is_alone = |pod: &u32| self.hosts(*pod).is_empty() || self.is_nowhere(*pod);
         let alone = candidates.into_iter().filter(is_alone).collect();
         let choice = |candidates| Choice { candidates, most };
         vec![Victims::Nodes(choice(nodes)), Victims::Pods(choice(alone))]
     }
 
     /// A side of a partition with everybody who is cut off on it. So many draws take no more pods
-    /// than the fullest nodes host, which is a bound.
+    /// than the fullest nodes host, and those that will yet come to one, which is a bound.
     fn side(&self, side: Choice) -> Choice {
         let nodes = self.nodes(&side.candidates).into_iter();
         let hosted: Vec<Vec<u32>> = nodes.map(|node| pods_on(self.inventory, node)).collect();
         let alone = side.candidates.iter().map(|_| 1);
         let mut sizes: Vec<usize> = hosted.iter().map(Vec::len).chain(alone).collect();
         sizes.sort_unstable_by_key(|size| Reverse(*size));
-        let most: usize = sizes.iter().take(side.most as usize).sum();
+        let comes = |pod: &&u32| self.is_nowhere(**pod) && !self.hosts(**pod).is_empty();
+        let coming = side.candidates.iter().filter(comes).count();
+        let drawn = side.most as usize;
+        let most = sizes.iter().take(drawn).sum::<usize>() + coming.min(drawn);
         let candidates = hosted.into_iter().flatten().chain(side.candidates);
         Choice {
             candidates: sorted(candidates.collect()),
@@ -95,6 +98,11 @@ impl Around<'_> {
         let hosts = sorted(hosts.map(|it| (it.start, it.end)).collect());
         let nodes = hosts.into_iter().flat_map(|(start, end)| start..end);
         sorted(nodes.collect())
+    }
+
+    /// Whether a pod has no node yet, or one that is gone: whichever is drawn, it is not among the pods of that.
+    fn is_nowhere(&self, pod: u32) -> bool {
+        self.inventory.nodes_of(PodId(pod)).is_empty()
     }
 
     /// The nodes on which everything may feel what befalls a pod; none where it is alone in that.

@@ -40,6 +40,16 @@ pub(super) fn experiment(rng: &mut Rng, most: usize) -> Experiment {
     }
 }
 
+/// The same with faults that everything on the node of a pod feels, half of them later.
+pub(super) fn spreading(rng: &mut Rng) -> Experiment {
+    let mut experiment = experiment(rng, 2);
+    for fault in &mut experiment.faults {
+        fault.action = Action::BlockDelay;
+        fault.later = rng.bool();
+    }
+    experiment
+}
+
 /// A fault of the same field and aim; now and then it differs in what forbids a shared draw.
 fn sharing(rng: &mut Rng, other: &Fault) -> Fault {
     let fault = fault(rng, 0);

@@ -128,7 +128,8 @@ fn with(pods: Pods, company: &[Pods; PODS]) -> Pods {
     drawn.fold(pods, |all, (_, others)| all | others)
 }
 
-/// A draw with everybody who feels it, as far as it is known where pods will be by then.
+/// A draw with everybody who feels it. Of all the places where pods may be later one is tried: they stay where they are,
+/// and those without a node come to the first.
 pub(super) fn felt(whom: Whom, spread: Spread, (inventory, later): (&Inventory, bool)) -> Whom {
     let shared = inventory
         .pods()
@@ -138,8 +139,9 @@ pub(super) fn felt(whom: Whom, spread: Spread, (inventory, later): (&Inventory, 
         return whom;
     }
     let mut company = [0; PODS];
-    for (id, pod) in shared.into_iter().filter(|_| !later) {
-        company[id.0 as usize] = pod.node.map_or(0, |node| on(inventory, node));
+    let first = (later && inventory.nodes().len() > 0).then_some(NodeId(0));
+    for (id, pod) in shared {
+        company[id.0 as usize] = pod.node.or(first).map_or(0, |node| on(inventory, node));
     }
     Whom::Around(Box::new(whom), company)
 }
