@@ -337,6 +337,60 @@ async fn what_was_not_seen_for_longer_than_the_bound_is_not_judged_by() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn what_was_known_before_an_outage_is_not_judged_by_while_it_is_listed_anew() {
+    let fake = with_pods(2);
+    fake.pages_of(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    fake.down(true);
+    pass(600).await;
+    fake.put("Pod", "db/pg-2", pod());
+    fake.expire("Pod");
+    fake.hold_pages(true);
+    fake.down(false);
+    for _ in 0..500 {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+        assert_ne!(unavailable(&watch), "");
+    }
+    fake.hold_pages(false);
+    until("listed", || pods(&watch).len() == 3).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn after_an_outage_the_first_watch_that_is_back_has_the_others_follow() {
+    let fake = with_pods(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    let is_watching = |health: &Health| health.state == State::Watching;
+    for _ in 0..10 {
+        pass(60).await;
+        fake.down(true);
+        pass(300).await;
+        fake.expire("Pod");
+        fake.down(false);
+        until("one is back", || watch.health().iter().any(is_watching)).await;
+        pass(5).await;
+        assert_eq!(unavailable(&watch), "");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn watches_that_are_cut_off_again_and_again_do_not_keep_each_other_from_waiting() {
+    let fake = with_pods(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    fake.requests();
+    for _ in 0..600 {
+        fake.cut();
+        pass(1).await;
+    }
+    let requests = fake.requests();
+    let begun = requests.iter().filter(|it| it.contains("/pods?watch"));
+    // One in fifteen seconds, and some more while waits grow.
+    assert!(begun.count() < 100);
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_object_that_is_nested_too_deep_hides_neither_itself_nor_others() {
     let fake = with_pods(1);
     let watch = fake.watch();

@@ -532,7 +532,8 @@ impl Served {
 
     fn watch(&mut self, after: u64) -> Response<Body> {
         if after < self.oldest {
-            return answer(200, &json!({"type": "ERROR", "object": gone()}));
+            let objection = line(&json!({"type": "ERROR", "object": gone()}));
+            return Response::new(Body::from(objection));
         }
         let (sender, receiver) = unbounded();
         for (_, event) in self.events.iter().filter(|(at, _)| *at > after) {

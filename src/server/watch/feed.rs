@@ -4,10 +4,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kube::Client;
-use tokio::sync::{Notify, Semaphore, mpsc};
+use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::backoff;
+use super::backoff::{self, Backoff};
 use super::decode::{self, Event, Status};
 use super::served::Served;
 use super::sign::{Sign, Signs};
@@ -21,6 +21,8 @@ const LASTING: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mi
 const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_secs(90));
 /// A watch that lived so long was no failure.
 const STEADY: Duration = Duration::from_secs(15);
+/// How soon an API server objects to the position of a watch that it has begun.
+const OBJECTION: Duration = Duration::from_millis(500);
 /// How long a kind may be refused before it counts as one that cannot be known.
 const PATIENCE: Duration = Duration::from_mins(1);
 
@@ -80,6 +82,8 @@ pub(super) struct Shared {
     pub(super) lasting: (Duration, Duration),
     /// What wakes the discovery of kinds.
     pub(super) rediscover: Arc<Notify>,
+    /// What tells all that the API server answers again.
+    pub(super) back: watch::Sender<()>,
     /// How the others are.
     pub(super) signs: Arc<Signs>,
     /// Whether it is kept what the cluster is made of.
@@ -105,7 +109,7 @@ pub(super) struct Feed {
     streams: bool,
     /// Whether nothing was heard in the last watch.
     silent: bool,
-    failures: u32,
+    backoff: Backoff,
     refused: Option<Instant>,
     marked: bool,
 }
@@ -125,12 +129,12 @@ impl<T: Into<Trouble>> From<T> for End {
 impl Feed {
     pub(super) fn new(shared: Shared, sign: Arc<Sign>) -> Self {
         Self {
+            backoff: Backoff::new(&shared.back),
             shared,
             sign,
             position: None,
             streams: true,
             silent: false,
-            failures: 0,
             refused: None,
             marked: false,
         }
@@ -147,12 +151,11 @@ impl Feed {
             if matches!(end, Err(End::Deaf)) {
                 return;
             }
-            let steady = STEADY.min(self.shared.lasting.0);
-            self.failures = match begun.elapsed() {
-                long if long >= steady => 0,
-                _ => self.failures.saturating_add(1),
-            };
-            sleep(backoff::after(self.failures)).await;
+            if begun.elapsed() >= STEADY.min(self.shared.lasting.0) {
+                self.backoff.after_success().await;
+            } else {
+                self.backoff.after_failure().await;
+            }
         }
     }
 
@@ -160,7 +163,7 @@ impl Feed {
     async fn step(&mut self) -> Result<(), End> {
         let lines = match self.position.clone() {
             None => self.list().await?,
-            Some(position) => self.open(Start::After(&position)).await?,
+            Some(position) => self.resume(&position).await?,
         };
         self.found().await?;
         self.follow(lines).await
@@ -173,6 +176,19 @@ impl Feed {
     async fn open(&self, start: Start<'_>) -> Result<Lines, Trouble> {
         let lasting = backoff::between(self.shared.lasting.0, self.shared.lasting.1);
         wire::watch(&self.shared.client, self.served(), start, lasting).await
+    }
+
+    /// The watch from this position on. That one is too old is the first line of an answer that began well: taken for a sign
+    /// of life, it would have what was known before an outage of any length judged by, until the next list is complete.
+    async fn resume(&self, position: &str) -> Result<Lines, Trouble> {
+        let mut lines = self.open(Start::After(position)).await?;
+        if let Ok(first) = timeout(OBJECTION, lines.peek()).await
+            && let Some(line) = first?
+            && let Event::Error(status) = decode::event(line, self.served())?
+        {
+            return Err(status.into());
+        }
+        Ok(lines)
     }
 
     async fn tell(&self, change: Change) -> Result<(), End> {
@@ -236,7 +252,7 @@ impl Feed {
         let silence = backoff::between(SILENCE.0, SILENCE.1);
         let line = timeout(silence, lines.next()).await;
         let line = line.unwrap_or(Err(Trouble::Silent(silence)))?;
-        let event = line.map(|line| decode::event(&line, self.served()));
+        let event = line.map(|line| decode::event(line, self.served()));
         Ok(event.transpose()?)
     }
 
@@ -265,6 +281,7 @@ impl Feed {
     /// The API server answers.
     async fn found(&mut self) -> Result<(), End> {
         self.refused = None;
+        self.backoff.answered();
         if std::mem::take(&mut self.marked) {
             self.tell(Change::Marked(Arc::clone(&self.sign), None))
                 .await?;
@@ -276,7 +293,10 @@ impl Feed {
     /// Remembers what went wrong.
     async fn mourn(&mut self, trouble: &Trouble) -> Result<(), End> {
         match trouble {
-            Trouble::Expired => self.position = None,
+            Trouble::Expired => {
+                self.position = None;
+                self.backoff.answered();
+            }
             Trouble::Refused(status) => self.refuse(status).await?,
             Trouble::Broken(_) => self.lose(&trouble.to_string()),
             Trouble::Silent(_) => {

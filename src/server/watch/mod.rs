@@ -27,7 +27,7 @@ use anyhow::anyhow;
 use arc_swap::ArcSwap;
 use jiff::Timestamp;
 use kube::Client;
-use tokio::sync::{Notify, Semaphore, mpsc};
+use tokio::sync::{Notify, Semaphore, mpsc, watch};
 
 use super::backup::Beside;
 use super::view::{Outlook, View};
@@ -111,6 +111,7 @@ impl Watch {
             staleness: self.settings.staleness,
             lasting: feed::lasting(self.settings.staleness),
             rediscover: Arc::clone(&rediscover),
+            back: watch::Sender::new(()),
             signs: Arc::clone(&self.signs),
             recording: self.settings.recording,
         };

@@ -1,6 +1,7 @@
 //! Requests to the API server: an answer whole, or line by line.
 
 use std::fmt;
+use std::ops::Range;
 use std::time::Duration;
 
 use http::header::ACCEPT;
@@ -22,6 +23,8 @@ const WHOLE: Duration = Duration::from_mins(1);
 const PAGE: usize = 500;
 /// The longest line of a watch: more than any object can have.
 const LONGEST: usize = 64 << 20;
+/// The room for a line that a watch keeps while it waits.
+const USUAL: usize = 16 << 10;
 /// The longest explanation of a refusal that is read.
 const REASON: usize = 64 << 10;
 
@@ -147,6 +150,7 @@ pub(super) async fn watch(
     Ok(Lines {
         body: response.into_body(),
         buffer: Vec::new(),
+        begins: 0,
         searched: 0,
     })
 }
@@ -220,18 +224,41 @@ fn escaped(text: &str) -> String {
 pub(super) struct Lines {
     body: Body,
     buffer: Vec<u8>,
+    /// Where in the buffer the next line begins, and up to where it has no end.
+    begins: usize,
     searched: usize,
 }
 
 impl Lines {
     /// The next line; `None` at the end. Nothing is lost when it is not waited for.
-    pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, Trouble> {
+    pub(super) async fn next(&mut self) -> Result<Option<&[u8]>, Trouble> {
+        let Some(line) = self.whole_line().await? else {
+            return Ok(None);
+        };
+        (self.begins, self.searched) = (line.end + 1, line.end + 1);
+        Ok(self.buffer.get(line))
+    }
+
+    /// The same, which stays the next.
+    pub(super) async fn peek(&mut self) -> Result<Option<&[u8]>, Trouble> {
+        let line = self.whole_line().await?;
+        Ok(line.and_then(|line| self.buffer.get(line)))
+    }
+
+    /// Reads until the next line has its end; where in the buffer it lies.
+    async fn whole_line(&mut self) -> Result<Option<Range<usize>>, Trouble> {
         loop {
-            if let Some(line) = self.take() {
-                return Ok(Some(line));
+            let fresh = self.buffer.get(self.searched..).unwrap_or_default();
+            if let Some(ends) = fresh.iter().position(|byte| *byte == b'\n') {
+                return Ok(Some(self.begins..self.searched + ends));
             }
+            self.buffer.drain(..std::mem::take(&mut self.begins));
+            self.searched = self.buffer.len();
             if self.buffer.len() > LONGEST {
                 return Err(Trouble::Unread(format!("a line over {LONGEST} bytes")));
+            }
+            if self.buffer.is_empty() {
+                self.buffer.shrink_to(USUAL);
             }
             match self.body.frame().await {
                 None if self.buffer.is_empty() => return Ok(None),
@@ -244,20 +271,6 @@ impl Lines {
                 Some(Err(error)) => return Err(broken(&error)),
             }
         }
-    }
-
-    fn take(&mut self) -> Option<Vec<u8>> {
-        let fresh = self.buffer.get(self.searched..).unwrap_or_default();
-        let Some(ends) = fresh.iter().position(|byte| *byte == b'\n') else {
-            self.searched = self.buffer.len();
-            return None;
-        };
-        let ends = self.searched + ends;
-        let rest = self.buffer.split_off(ends + 1);
-        let mut line = std::mem::replace(&mut self.buffer, rest);
-        line.truncate(ends);
-        self.searched = 0;
-        Some(line)
     }
 }
 
