@@ -53,20 +53,17 @@ fn verdicts(cluster: &[&str]) -> Vec<Value> {
     results
 }
 
-/// The verdicts in a live cluster, if a new snapshot of it in this folder gets the same; else the first that differs.
-fn as_in_a_snapshot(live: &[&str], folder: &str) -> Result<Vec<Value>, String> {
-    if Path::new(folder).exists() {
-        fs::remove_dir_all(folder).unwrap();
-    }
+/// The verdicts in a live cluster, which a snapshot of it in this folder has to get as well.
+fn as_in_a_snapshot(live: &[&str], folder: &str) -> Vec<Value> {
     let (code, out, err) = firebreak(&[&["snapshot", "-o", folder][..], live].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     assert!(out.contains("pods.yaml: "), "{out}");
     let (seen, kept) = (verdicts(live), verdicts(&["--world", folder]));
     assert_eq!(seen.len(), kept.len());
-    match seen.iter().zip(&kept).find(|(seen, kept)| seen != kept) {
-        Some((seen, kept)) => Err(format!("live: {seen}\nsnapshot: {kept}")),
-        None => Ok(seen),
+    for (seen, kept) in seen.iter().zip(&kept) {
+        assert_eq!(seen, kept);
     }
+    seen
 }
 
 pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(bed: &Bed) {
@@ -89,10 +86,7 @@ pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(
     let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
     fs::write(&kubeconfig, account).unwrap();
     let live = ["--kubeconfig", &kubeconfig, "--context", "bed"];
-    // A CronJob of the recording makes up for its last tick: that pod may come or go between the two looks.
-    let seen = until("a snapshot gets the verdicts of its cluster", || {
-        as_in_a_snapshot(&live, &world)
-    });
+    let seen = as_in_a_snapshot(&live, &world);
     let decided = |word: &str| seen.iter().filter(|it| it["decision"] == word).count();
     assert!(decided("Allow") > 5 && decided("Deny") > 20, "{seen:?}");
     others(bed, &world);

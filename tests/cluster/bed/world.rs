@@ -221,6 +221,8 @@ fn shaped(object: &Value, all: &[Value]) -> Value {
             spec.remove("volumeClaimTemplates");
             spec.insert("updateStrategy".to_owned(), json!({"type": "OnDelete"}));
         }
+        // It would make up for the last tick since it was recorded.
+        "CronJob" => object["spec"]["startingDeadlineSeconds"] = json!(10),
         "Service" if object["spec"]["clusterIP"] != "None" => {
             let spec = object["spec"].as_object_mut().expect("a spec");
             spec.retain(|field, _| !field.starts_with("clusterIP"));
