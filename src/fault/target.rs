@@ -1,5 +1,6 @@
 //! Which pods and nodes a fault is aimed at, as its tool would select them.
 
+use super::writes::RECORDS;
 use crate::object::ObjectRef;
 use crate::selector::LabelSelector;
 
@@ -36,7 +37,7 @@ impl Target {
     /// Whether its pods are those that its tool has drawn and written down: no mode or value makes them fewer.
     #[must_use]
     pub fn is_drawn(&self) -> bool {
-        self.mode_field.starts_with("status.")
+        self.mode_field.split('.').eq(RECORDS.iter().copied())
     }
 }
 

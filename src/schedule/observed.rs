@@ -33,7 +33,7 @@ pub struct Observed {
     /// Whether it left anything behind elsewhere: objects that bear its label.
     pub leftovers: Sight<bool>,
     /// Why the last try to reserve its victims, or to inject it, came to nothing, if it did; a phrase.
-    pub uninjected: Option<String>,
+    pub last_failure: Option<String>,
     /// What was chosen for it, and what its chaos object is to be. Asked for in the phase `Reserving` alone.
     pub chosen: Option<Result<Chosen, Refused>>,
 }

@@ -516,7 +516,7 @@ impl World {
                 Ok(()) => Sight::Seen(false),
                 Err(why) => Sight::Blind(why),
             },
-            uninjected: None,
+            last_failure: None,
             chosen: choosing.then(|| self.refused.clone().map_or_else(|| Ok(self.chosen()), Err)),
         }
     }

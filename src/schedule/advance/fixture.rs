@@ -98,7 +98,7 @@ pub(super) fn seen(put_back: Sight<bool>) -> Observed {
         object: Sight::Seen(None),
         put_back: vec![put_back],
         leftovers: Sight::Seen(false),
-        uninjected: None,
+        last_failure: None,
         chosen: None,
     }
 }

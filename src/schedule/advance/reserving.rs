@@ -48,7 +48,7 @@ pub(super) fn step(turn: &mut Turn<'_>) {
 
 /// This, with what the last try met: the guard may refuse now what it let pass when that was only tried.
 pub(super) fn with_last_try(turn: &Turn<'_>, what: &str) -> String {
-    match &turn.seen.uninjected {
+    match &turn.seen.last_failure {
         Some(why) => format!("{what}. The last try failed: {why}"),
         None => what.to_owned(),
     }

@@ -16,6 +16,7 @@ use crate::object::{Object, ObjectRef};
 use crate::policy::Reason;
 use crate::policy::spec::GROUP;
 use crate::schedule::observed::{Refusal, Refused};
+use crate::server::ledger;
 use crate::server::registration::resources::of_kind;
 
 /// How long an answer is waited for: less than what lies between the end of a leadership and that of its Lease.
@@ -101,6 +102,12 @@ impl From<Failure> for Refused {
             },
             message,
         }
+    }
+}
+
+impl From<ledger::Refused> for Failure {
+    fn from(refused: ledger::Refused) -> Self {
+        Self::Silent(refused.to_string())
     }
 }
 

@@ -32,8 +32,8 @@ impl Scheduler {
     /// Remembers why nothing was reserved or injected, for the run to say so if that stays the last word.
     fn note_try(&self, uid: &str, tried: &Result<(), Failure>) {
         match tried {
-            Ok(()) => self.uninjected.forget(uid),
-            Err(failure) => self.uninjected.note(uid, failure.to_string()),
+            Ok(()) => self.last_failure.forget(uid),
+            Err(failure) => self.last_failure.note(uid, failure.to_string()),
         }
     }
 
@@ -51,13 +51,9 @@ impl Scheduler {
             Effect::Reserve => {
                 let now = (self.now)();
                 let view = self.outlook.view(now);
-                let reserved = self.promises.reserve(open, &view, now).await;
-                reserved.map_err(|refused| Failure::Silent(refused.to_string()))
+                Ok(self.promises.reserve(open, &view, now).await?)
             }
-            Effect::Release => {
-                let released = self.promises.release(open).await;
-                released.map_err(|refused| Failure::Silent(refused.to_string()))
-            }
+            Effect::Release => Ok(self.promises.release(open).await?),
             Effect::Create(object) => self.create(object).await,
             Effect::Apply => {
                 changes::apply(&self.reach, open).await?;

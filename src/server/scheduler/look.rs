@@ -75,7 +75,7 @@ impl Scheduler {
             object,
             put_back,
             leftovers,
-            uninjected: self.uninjected.of(&open.run.uid),
+            last_failure: self.last_failure.of(&open.run.uid),
             chosen,
         }
     }
@@ -329,7 +329,7 @@ fn nothing() -> Observed {
         object: Sight::Blind(why()),
         put_back: Vec::new(),
         leftovers: Sight::Blind(why()),
-        uninjected: None,
+        last_failure: None,
         chosen: None,
     }
 }

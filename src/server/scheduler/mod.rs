@@ -93,7 +93,7 @@ pub struct Scheduler {
     /// Why no backup is made for a run.
     unmade: Refusals,
     /// Why the last try to reserve victims, or to inject a fault, came to nothing.
-    uninjected: Refusals,
+    last_failure: Refusals,
     /// What may be stored of runs.
     unanswered: Unanswered,
     prober: Prober,
@@ -148,7 +148,7 @@ impl Scheduler {
             prober: Prober::new(client.clone(), Arc::clone(&now)),
             promises: Promises::new(store, &account),
             unmade: Refusals::default(),
-            uninjected: Refusals::default(),
+            last_failure: Refusals::default(),
             unanswered: Unanswered::default(),
             reach: Reach::new(client),
             outlook,

@@ -293,7 +293,7 @@ impl Scheduler {
     fn forget(&self, uid: &str) {
         self.promises.forget(uid);
         self.unmade.forget(uid);
-        self.uninjected.forget(uid);
+        self.last_failure.forget(uid);
         self.unanswered.forget(uid);
         self.prober.forget(uid);
     }
