@@ -30,7 +30,7 @@ pub(crate) fn run(bed: &Bed) {
     }
     let mut guards = bed.serve(1, &Settings::default());
     let guard = &mut guards.each[0];
-    println!("pods | from start to ready | most memory");
+    println!("pods | from start to ready | processor time of the guard | most memory");
     for _ in 0..STARTS {
         guard.process.signal("KILL");
         until("it has ended", || guard.process.ended().ok_or("it runs"));
@@ -39,7 +39,9 @@ pub(crate) fn run(bed: &Bed) {
         let ready = begun.elapsed().as_secs_f64();
         let most = guard.process.most_memory().map(|it| it * 1024 / 1_000_000);
         let most = most.map_or_else(|| "unknown".to_owned(), |it| format!("{it} MB"));
-        println!("{pods} | {ready:.2} s | {most}");
+        let own = guard.process.processor_time();
+        let own = own.map_or_else(|| "unknown".to_owned(), |it| format!("{it:.1?}"));
+        println!("{pods} | {ready:.2} s | {own} | {most}");
     }
 }
 

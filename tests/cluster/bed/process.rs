@@ -6,6 +6,7 @@ use std::io::Write as _;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::time::Duration;
 
 /// Starts the program in `$@`, sends it every signal that is written to standard input, and kills it
 /// when standard input ends. The kernel ends it for a test program that was killed.
@@ -90,17 +91,29 @@ impl Process {
         self.told("VmRSS:")
     }
 
+    /// The processor time that it has taken, where the system says so.
+    pub(crate) fn processor_time(&self) -> Option<Duration> {
+        let hundredths = self.most("stat", |stat| {
+            // Its own and that of the kernel for it, the twelfth and thirteenth after its name.
+            let times = stat.rsplit_once(") ")?.1.split(' ').skip(11).take(2);
+            times.map(|it| it.parse::<u64>().ok()).sum()
+        })?;
+        Some(Duration::from_millis(hundredths * 10))
+    }
+
     fn told(&self, what: &str) -> Option<u64> {
-        let id = self.supervisor.id();
-        let children = std::fs::read_to_string(format!("/proc/{id}/task/{id}/children")).ok()?;
-        let statuses = children
-            .split_whitespace()
-            .filter_map(|child| std::fs::read_to_string(format!("/proc/{child}/status")).ok());
-        let of = |status: String| {
+        self.most("status", |status| {
             let most = status.lines().find_map(|line| line.strip_prefix(what));
             most?.trim().strip_suffix(" kB")?.parse().ok()
-        };
-        statuses.filter_map(of).max()
+        })
+    }
+
+    /// A figure in a file of the system about the program. That of the shell beside it is smaller.
+    fn most(&self, file: &str, figure: impl Fn(&str) -> Option<u64>) -> Option<u64> {
+        let id = self.supervisor.id();
+        let children = std::fs::read_to_string(format!("/proc/{id}/task/{id}/children")).ok()?;
+        let of = |child| figure(&std::fs::read_to_string(format!("/proc/{child}/{file}")).ok()?);
+        children.split_whitespace().filter_map(of).max()
     }
 
     /// What it has written so far.

@@ -13,6 +13,9 @@ use crate::tests::{Test, noticed};
 /// How long tests may take for one change, in seconds; so much has noticed nearly all that any test notices.
 const PATIENCE: f64 = 60.0;
 
+/// After how many changes it is told how far it has come.
+const TOLD_EVERY: usize = 100;
+
 /// How often each test has noticed a change of a function or of a file.
 type Noticed = HashMap<String, HashMap<String, usize>>;
 
@@ -24,9 +27,17 @@ pub(crate) fn unnoticed<'m>(
 ) -> Vec<&'m Mutation> {
     let before = Mutex::new(Noticed::new());
     eprintln!("{} changes are switched on in turn", mutations.len());
-    let all = mutations.par_iter().copied();
-    all.filter(|mutation| !hunt(mutation, tests, built, &before))
-        .collect()
+    // In their order, so that a run that is interrupted has told of everything up to a place.
+    let all = mutations.iter().copied().enumerate().map(|(at, mutation)| {
+        if at % TOLD_EVERY == 0 {
+            eprintln!("{at} of {}: {}", mutations.len(), mutation.place);
+        }
+        mutation
+    });
+    let is_unnoticed = |mutation: &&Mutation| !hunt(mutation, tests, built, &before);
+    let mut unnoticed: Vec<&Mutation> = all.par_bridge().filter(is_unnoticed).collect();
+    unnoticed.sort_by_key(|it| it.number);
+    unnoticed
 }
 
 /// Whether a test notices a change. Those that noticed others near it come first, then the quickest.
