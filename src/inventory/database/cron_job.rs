@@ -38,8 +38,8 @@ impl<'c> CronJobs<'c> {
         if chart.instance.is_empty() {
             return self;
         }
-        let all = world.all(CRON_JOB);
-        let beside = all.filter(|it| namespace(it) == chart.namespace && chart.makes(it));
+        let all = world.within(CRON_JOB, chart.namespace);
+        let beside = all.filter(|it| chart.makes(it));
         let known: Vec<&Object> = self.0.clone();
         let new = |it: &&Object| !known.iter().any(|other| std::ptr::eq(*other, *it));
         self.0.extend(beside.filter(new));

@@ -26,7 +26,7 @@ pub(super) struct Outside<'o> {
 }
 
 impl<'o> Outside<'o> {
-    /// What is known of the backups of `release`, which is one of `all`.
+    /// What is known of the backups of `release`, which is one of `all` of its namespace.
     pub(super) fn of(world: &World<'o>, release: &Release<'_>, all: &[Release<'_>]) -> Self {
         let place = release.namespace();
         let sets = || release.shares.iter().map(|it| &it.set);
@@ -95,7 +95,7 @@ impl<'o> Outside<'o> {
 /// What CronJobs of its chart have to say.
 fn chart<'c>(release: &'c Release<'_>, all: &[Release<'_>]) -> Chart<'c> {
     let (namespace, instance) = (release.namespace(), release.instance());
-    let beside = |it: &&Release<'_>| it.namespace() == namespace && it.instance() == instance;
+    let beside = |it: &&Release<'_>| it.instance() == instance;
     let databases = all.iter().filter(beside).filter(|it| it.engine != SENTINEL);
     let first = release.shares.first();
     Chart {

@@ -32,8 +32,10 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<G
     }
     let releases = found.into_values().flat_map(Release::of_shares);
     let releases: Vec<Release<'_>> = releases.collect();
-    let told = |release: &Release<'_>| release.group(world, &releases);
-    releases.iter().filter_map(told).collect()
+    // Each looks at all others that it is given, and only those of its namespace mean anything to it.
+    let namespaces = releases.chunk_by(|one, other| one.namespace() == other.namespace());
+    let groups = namespaces.flat_map(|all| all.iter().filter_map(move |it| it.group(world, all)));
+    groups.collect()
 }
 
 /// What tells its database from others: its release, where that spreads one database over several

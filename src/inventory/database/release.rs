@@ -91,7 +91,7 @@ impl<'s> Release<'s> {
         })
     }
 
-    /// The database; `all` are those that may decide for it.
+    /// The database; `all` are those of its namespace, some of which may decide for it.
     pub(super) fn group(&self, world: &World<'_>, all: &[Self]) -> Option<Group> {
         let owner = &self.shares.first()?.set.owner;
         let mut members: Vec<PodId> = self.members().map(|it| it.id).collect();

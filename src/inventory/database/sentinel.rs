@@ -82,18 +82,14 @@ pub(super) fn starting(container: &Value) -> impl Iterator<Item = &str> {
     words.filter(|word| COMMANDS.iter().any(|it| word.ends_with(it)))
 }
 
-/// The Sentinels of a database: those of its release, else the only ones beside the only database
-/// they may be of.
+/// The Sentinels of a database among `all` of its namespace: those of its release, else the only ones
+/// beside the only database they may be of.
 pub(super) fn of(release: &Release<'_>, all: &[Release<'_>]) -> Option<Sentinels> {
-    let beside = |it: &&Release<'_>| it.namespace() == release.namespace();
-    let sentinels = || all.iter().filter(beside).filter(|it| it.engine == SENTINEL);
+    let sentinels = || all.iter().filter(|it| it.engine == SENTINEL);
     let instance = release.instance();
     let mut own = sentinels().filter(|it| !instance.is_empty() && it.instance() == instance);
     let found = own.next().or_else(|| {
-        let watched = all
-            .iter()
-            .filter(beside)
-            .filter(|it| is_watched(&it.engine));
+        let watched = all.iter().filter(|it| is_watched(&it.engine));
         let mut others = sentinels();
         let only = others.next().filter(|_| others.next().is_none())?;
         (watched.count() == 1).then_some(only)
