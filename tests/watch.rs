@@ -375,6 +375,25 @@ async fn after_an_outage_the_first_watch_that_is_back_has_the_others_follow() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_api_server_that_is_slow_to_begin_watches_is_asked_for_few_at_a_time() {
+    let fake = with_pods(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    pass(30).await;
+    fake.requests();
+    fake.busy(true);
+    fake.cut();
+    pass(20).await;
+    let requests = fake.requests();
+    let waiting = requests.iter().filter(|it| it.contains("?watch"));
+    assert_eq!(waiting.count(), 4, "{requests:?}");
+    assert!(watch.health().len() > 4);
+    fake.busy(false);
+    pass(2).await;
+    assert!(watch.health().iter().all(|it| it.state == State::Watching));
+}
+
+#[tokio::test(start_paused = true)]
 async fn watches_that_are_cut_off_again_and_again_do_not_keep_each_other_from_waiting() {
     let fake = with_pods(1);
     let watch = fake.watch();

@@ -49,6 +49,8 @@ enum Health {
     Good,
     /// It has only just begun, and does not know yet which kinds are defined.
     Begins,
+    /// It takes its time to begin a watch.
+    Busy,
     /// Nobody answers.
     Down,
 }
@@ -265,6 +267,11 @@ impl Fake {
         self.state().health = if begins { Health::Begins } else { Health::Good };
     }
 
+    /// Has it begin no watch yet; or all that wait.
+    pub(crate) fn busy(&self, busy: bool) {
+        self.state().health = if busy { Health::Busy } else { Health::Good };
+    }
+
     /// Has this group say no more what one of its versions has; or, without a name, each group everything.
     pub(crate) fn falters(&self, group: &str) {
         group.clone_into(&mut self.state().falters);
@@ -375,7 +382,7 @@ impl Fake {
             .filter_map(|it| it.split_once('='))
             .collect();
         self.state().requests.push(uri.to_owned());
-        while query.contains_key("continue") && self.state().held {
+        while self.state().holds_back(&query) {
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
         let mut state = self.state();
@@ -429,6 +436,12 @@ impl Fake {
 }
 
 impl State {
+    /// Whether a request with this query is not answered yet.
+    fn holds_back(&self, query: &BTreeMap<&str, &str>) -> bool {
+        let is_busy = self.health == Health::Busy;
+        query.contains_key("continue") && self.held || query.contains_key("watch") && is_busy
+    }
+
     fn discovery(&self, path: &str) -> Option<Response<Body>> {
         if path == "/apis" {
             let mut groups = BTreeMap::new();

@@ -76,6 +76,8 @@ pub(super) struct Shared {
     pub(super) keeper: mpsc::Sender<Change>,
     /// How many may list at once.
     pub(super) lists: Arc<Semaphore>,
+    /// How many may wait for a watch to begin.
+    pub(super) openings: Arc<Semaphore>,
     /// How long one may be out of sight.
     pub(super) staleness: Duration,
     /// How long a watch is asked to last.
@@ -174,6 +176,7 @@ impl Feed {
     }
 
     async fn open(&self, start: Start<'_>) -> Result<Lines, Trouble> {
+        let _turn = self.shared.openings.acquire().await;
         let lasting = backoff::between(self.shared.lasting.0, self.shared.lasting.1);
         wire::watch(&self.shared.client, self.served(), start, lasting).await
     }

@@ -45,6 +45,9 @@ pub const STALENESS: Duration = Duration::from_mins(2);
 
 /// How many kinds are listed at the same time.
 const LISTS: usize = 4;
+/// How many watches are begun at the same time. An API server takes only so many requests of service accounts at once, and
+/// after its start seconds for each watch: all of them together would leave no room for those of ledgers.
+const OPENINGS: usize = 4;
 /// How many changes may wait to be kept.
 const WAITING: usize = 256;
 
@@ -108,6 +111,7 @@ impl Watch {
             client,
             keeper: sender,
             lists: Arc::new(Semaphore::new(LISTS)),
+            openings: Arc::new(Semaphore::new(OPENINGS)),
             staleness: self.settings.staleness,
             lasting: feed::lasting(self.settings.staleness),
             rediscover: Arc::clone(&rediscover),
