@@ -83,6 +83,9 @@ struct Tally {
     lost: Vec<String>,
     /// Without one while something was.
     away: usize,
+    /// How many there were while nothing was, and for how long that was so.
+    in_calm: usize,
+    calm: Duration,
     late: usize,
     slowest: Duration,
 }
@@ -202,14 +205,18 @@ fn disturb(
     let (begun, mut held) = (Instant::now(), Vec::new());
     for (what, done, takes_away) in DISTURBANCES.iter().cycle() {
         sleep(CALM);
+        lock(&shared.tally).calm += CALM;
         if begun.elapsed() >= lasts {
             break;
         }
         println!("after {:.0?}: {what}", begun.elapsed());
-        let change = usize::from(*takes_away);
+        let (change, disturbed) = (usize::from(*takes_away), Instant::now());
         shared.outages.fetch_add(change, Ordering::SeqCst);
         done(guarded, servers);
         shared.outages.fetch_add(change, Ordering::SeqCst);
+        if !takes_away {
+            lock(&shared.tally).calm += disturbed.elapsed();
+        }
         let second = &guarded.guards.each[1].process;
         held.push(second.memory().unwrap_or_default());
     }
@@ -312,6 +319,7 @@ impl Tally {
             Came::Unjudged(_) => self.away += 1,
         }
         if calm {
+            self.in_calm += 1;
             self.late += usize::from(took > LATE);
             self.slowest = self.slowest.max(took);
         }
@@ -321,7 +329,10 @@ impl Tally {
         let (wrong, lost) = (self.wrong.len(), self.lost.len());
         let all = self.right + wrong + lost + self.away;
         let a_second = all as u64 / lasted.as_secs().max(1);
-        println!("creations: {all} in {lasted:.0?}, {a_second} a second");
+        let in_calm = self.in_calm as u64 / self.calm.as_secs().max(1);
+        println!(
+            "creations: {all} in {lasted:.0?}, {a_second} a second, {in_calm} with nothing away"
+        );
         println!(
             "wrong: {wrong}, lost: {lost}, without a verdict while something was away: {}",
             self.away
@@ -340,13 +351,15 @@ impl Tally {
     }
 }
 
-/// Fails when a guard holds more and more: by the least of each round of disturbances, the first of which it grows in.
+/// Fails when a guard holds more and more: by the least of each round of disturbances. That rises and falls by half from
+/// round to round, so the last is held against the highest of the first half.
 fn is_flat(held: &[u64]) {
     let rounds = held.chunks_exact(DISTURBANCES.len());
     let least: Vec<u64> = rounds.filter_map(|it| it.iter().min().copied()).collect();
     println!("memory of the guard that lived on, in KiB, by rounds: {least:?}");
-    if let [_, second, .., last] = least.as_slice() {
-        assert!(*last <= second + second / 5, "{least:?}");
+    let early = least.iter().take(least.len().div_ceil(2)).max();
+    if let (Some(early), [_, _, .., last]) = (early, least.as_slice()) {
+        assert!(*last <= early + early / 5, "{least:?}");
     }
 }
 
