@@ -351,15 +351,13 @@ impl Tally {
     }
 }
 
-/// Fails when a guard holds more and more: by the least of each round of disturbances. That rises and falls by half from
-/// round to round, so the last is held against the highest of the first half.
+/// Fails when a guard holds more and more: by the least of each round of disturbances, the first of which it grows in.
 fn is_flat(held: &[u64]) {
     let rounds = held.chunks_exact(DISTURBANCES.len());
     let least: Vec<u64> = rounds.filter_map(|it| it.iter().min().copied()).collect();
     println!("memory of the guard that lived on, in KiB, by rounds: {least:?}");
-    let early = least.iter().take(least.len().div_ceil(2)).max();
-    if let (Some(early), [_, _, .., last]) = (early, least.as_slice()) {
-        assert!(*last <= early + early / 5, "{least:?}");
+    if let [_, second, .., last] = least.as_slice() {
+        assert!(*last <= second + second / 5, "{least:?}");
     }
 }
 
