@@ -336,24 +336,40 @@ async fn what_was_not_seen_for_longer_than_the_bound_is_not_judged_by() {
     assert_eq!(unavailable(&watch), "");
 }
 
-#[tokio::test(start_paused = true)]
-async fn what_was_known_before_an_outage_is_not_judged_by_while_it_is_listed_anew() {
+/// The watch of a cluster after an outage of so many seconds in which a pod came. The API server takes five seconds to tell
+/// that too much was missed, and does not come to the end of a list yet.
+async fn after_an_outage(seconds: u64) -> (Fake, Arc<Watch>) {
     let fake = with_pods(2);
     fake.pages_of(1);
     let watch = fake.watch();
     ready(&watch).await;
     fake.down(true);
-    pass(600).await;
+    pass(seconds).await;
     fake.put("Pod", "db/pg-2", pod());
     fake.expire("Pod");
+    fake.with("Pod", |kind| kind.ponders = Duration::from_secs(5));
     fake.hold_pages(true);
     fake.down(false);
+    (fake, watch)
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_was_known_before_an_outage_is_not_judged_by_while_it_is_listed_anew() {
+    let (fake, watch) = after_an_outage(600).await;
     for _ in 0..500 {
         tokio::time::sleep(Duration::from_millis(100)).await;
         assert_ne!(unavailable(&watch), "");
     }
     fake.hold_pages(false);
     until("listed", || pods(&watch).len() == 3).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_watch_whose_position_is_objected_to_was_no_sign_of_life() {
+    let (_fake, watch) = after_an_outage(70).await;
+    pass(60).await;
+    let why = unavailable(&watch);
+    assert!(why.contains("pods was last seen 2m"), "{why}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -11,6 +11,7 @@ use axum::body::{Body, Bytes};
 use axum::extract::State as Shared;
 use firebreak::object::Object;
 use firebreak::server::watch::{Settings, Watch};
+use futures::FutureExt as _;
 use futures::channel::mpsc::{UnboundedSender, unbounded};
 use http::{HeaderMap, Method, Request, Response, StatusCode};
 use kube::Client;
@@ -38,6 +39,8 @@ pub(crate) struct Served {
     pub(crate) refused: Option<(u16, String)>,
     /// How many requests for it fail before one does not.
     pub(crate) failures: u32,
+    /// How long it takes to object to a position, once the answer has begun.
+    pub(crate) ponders: Duration,
     /// Whether its watches say nothing.
     pub(crate) silent: bool,
 }
@@ -546,7 +549,8 @@ impl Served {
     fn watch(&mut self, after: u64) -> Response<Body> {
         if after < self.oldest {
             let objection = line(&json!({"type": "ERROR", "object": gone()}));
-            return Response::new(Body::from(objection));
+            let late = tokio::time::sleep(self.ponders).map(|()| Line::Ok(objection));
+            return Response::new(Body::from_stream(late.into_stream()));
         }
         let (sender, receiver) = unbounded();
         for (_, event) in self.events.iter().filter(|(at, _)| *at > after) {

@@ -21,8 +21,6 @@ const LASTING: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mi
 const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_secs(90));
 /// A watch that lived so long was no failure.
 const STEADY: Duration = Duration::from_secs(15);
-/// How soon an API server objects to the position of a watch that it has begun.
-const OBJECTION: Duration = Duration::from_millis(500);
 /// How long a kind may be refused before it counts as one that cannot be known.
 const PATIENCE: Duration = Duration::from_mins(1);
 
@@ -167,8 +165,14 @@ impl Feed {
             None => self.list().await?,
             Some(position) => self.resume(&position).await?,
         };
+        let (heard, position) = (self.sign.heard(), self.position.clone());
         self.found().await?;
-        self.follow(lines).await
+        let end = self.follow(lines).await;
+        // That a position is too old is the first line of an answer that began well, which was no sign of life then.
+        if matches!(end, Err(End::Trouble(Trouble::Expired))) && self.position == position {
+            self.sign.take_back(heard);
+        }
+        end
     }
 
     fn served(&self) -> &Served {
@@ -181,17 +185,19 @@ impl Feed {
         wire::watch(&self.shared.client, self.served(), start, lasting).await
     }
 
-    /// The watch from this position on. That one is too old is the first line of an answer that began well: taken for a sign
-    /// of life, it would have what was known before an outage of any length judged by, until the next list is complete.
+    /// The watch from this position on. What has grown too old to be judged by is listed anew instead: it would count as
+    /// fresh as soon as the watch is open, before all that was missed has come, or an objection to the position.
     async fn resume(&self, position: &str) -> Result<Lines, Trouble> {
-        let mut lines = self.open(Start::After(position)).await?;
-        if let Ok(first) = timeout(OBJECTION, lines.peek()).await
-            && let Some(line) = first?
-            && let Event::Error(status) = decode::event(line, self.served())?
-        {
-            return Err(status.into());
+        let lines = self.open(Start::After(position)).await?;
+        if self.is_old() {
+            return Err(Trouble::Expired);
         }
         Ok(lines)
+    }
+
+    fn is_old(&self) -> bool {
+        let age = self.sign.age();
+        age.is_none_or(|age| age > self.shared.staleness)
     }
 
     async fn tell(&self, change: Change) -> Result<(), End> {
@@ -325,9 +331,8 @@ impl Feed {
     /// It is cut off, which is grave where there is no list to go on from, or where it has been out of sight
     /// for too long.
     fn lose(&self, why: &str) {
-        let age = self.sign.age();
-        let old = age.is_none_or(|age| age > self.shared.staleness);
-        self.sign.lost(why, self.position.is_none() || old);
+        let grave = self.position.is_none() || self.is_old();
+        self.sign.lost(why, grave);
     }
 
     async fn refuse(&mut self, status: &Status) -> Result<(), End> {

@@ -239,12 +239,6 @@ impl Lines {
         Ok(self.buffer.get(line))
     }
 
-    /// The same, which stays the next.
-    pub(super) async fn peek(&mut self) -> Result<Option<&[u8]>, Trouble> {
-        let line = self.whole_line().await?;
-        Ok(line.and_then(|line| self.buffer.get(line)))
-    }
-
     /// Reads until the next line has its end; where in the buffer it lies.
     async fn whole_line(&mut self) -> Result<Option<Range<usize>>, Trouble> {
         loop {
