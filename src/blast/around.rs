@@ -126,18 +126,41 @@ mod tests {
     use crate::inventory::Origin;
     use crate::object::Object;
 
-    #[test]
-    fn each_set_takes_the_nodes_of_its_pods_and_later_any() {
-        let pod = |name: &str| {
+    /// Pods by their names and those of their nodes.
+    fn placed(pods: [(&str, &str); 3]) -> Inventory {
+        let pods = pods.map(|(name, node)| {
             let pod = json!({"apiVersion": "v1", "kind": "Pod",
-                "metadata": {"name": name, "namespace": "db"}, "spec": {"nodeName": name}});
+                "metadata": {"name": name, "namespace": "db"}, "spec": {"nodeName": node}});
             Object::new(pod).unwrap()
-        };
-        let inventory = Inventory::from_objects(&["a", "b", "c"].map(pod), Origin::Recorded);
-        let one_of = |ids: &[u32]| Choice {
+        });
+        Inventory::from_objects(&pods, Origin::Recorded)
+    }
+
+    fn one_of(ids: &[u32]) -> Choice {
+        Choice {
             candidates: ids.to_vec(),
             most: 1,
+        }
+    }
+
+    #[test]
+    fn a_side_has_room_for_a_pod_without_a_node_only_where_it_will_come_to_one() {
+        let inventory = placed([("a", "a"), ("b", "b"), ("waits", "")]);
+        let most = |later, ids: &[u32]| {
+            let around = Around {
+                inventory: &inventory,
+                spread: Spread::Node,
+                later,
+            };
+            around.side(one_of(ids)).most
         };
+        assert_eq!([most(false, &[0]), most(true, &[0])], [1, 1]);
+        assert_eq!([most(false, &[2]), most(true, &[2])], [1, 2]);
+    }
+
+    #[test]
+    fn each_set_takes_the_nodes_of_its_pods_and_later_any() {
+        let inventory = placed([("a", "a"), ("b", "b"), ("c", "c")]);
         let taken = |later| {
             let around = Around {
                 inventory: &inventory,
