@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-// The allocator of musl has one lock for all threads.
-#[cfg(target_env = "musl")]
+// The allocator of musl has one lock for all threads. Other builds have this one too, so that the memory that tests measure
+// is that of the program that is released.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

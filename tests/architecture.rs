@@ -108,6 +108,7 @@ const DOORS: &[(&str, &[&str])] = &[
     ),
     ("k8s_openapi", CLUSTER),
     ("kube", CLUSTER),
+    ("mimalloc", &["src/main.rs"]),
     ("mysql_async", &["src/server/probe/mysql.rs"]),
     ("prometheus", &["src/server/metrics/"]),
     ("rcgen", CERTIFICATES),
