@@ -373,6 +373,19 @@ async fn a_watch_whose_position_is_objected_to_was_no_sign_of_life() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn watches_that_begin_well_and_then_fail_hide_no_change() {
+    let fake = with_pods(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    let failure = json!({"kind": "Status", "code": 500, "message": "not now"});
+    fake.with("Pod", |kind| kind.objection = Some(failure));
+    fake.cut();
+    fake.put("Pod", "db/late", pod());
+    pass(240).await;
+    assert_eq!(pods(&watch), ["late", "pg-0"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn after_an_outage_the_first_watch_that_is_back_has_the_others_follow() {
     let fake = with_pods(1);
     let watch = fake.watch();

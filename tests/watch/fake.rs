@@ -39,6 +39,8 @@ pub(crate) struct Served {
     pub(crate) refused: Option<(u16, String)>,
     /// How many requests for it fail before one does not.
     pub(crate) failures: u32,
+    /// What each of its watches is ended with, in an answer that begins well.
+    pub(crate) objection: Option<Value>,
     /// How long it takes to object to a position, once the answer has begun.
     pub(crate) ponders: Duration,
     /// Whether its watches say nothing.
@@ -547,8 +549,9 @@ impl Served {
     }
 
     fn watch(&mut self, after: u64) -> Response<Body> {
-        if after < self.oldest {
-            let objection = line(&json!({"type": "ERROR", "object": gone()}));
+        let too_old = (after < self.oldest).then(gone);
+        if let Some(status) = too_old.or_else(|| self.objection.clone()) {
+            let objection = line(&json!({"type": "ERROR", "object": status}));
             let late = tokio::time::sleep(self.ponders).map(|()| Line::Ok(objection));
             return Response::new(Body::from_stream(late.into_stream()));
         }

@@ -168,8 +168,10 @@ impl Feed {
         let (heard, position) = (self.sign.heard(), self.position.clone());
         self.found().await?;
         let end = self.follow(lines).await;
-        // That a position is too old is the first line of an answer that began well, which was no sign of life then.
-        if matches!(end, Err(End::Trouble(Trouble::Expired))) && self.position == position {
+        // An objection may be the first line of an answer that began well, which was no sign of life then.
+        if let Err(End::Trouble(Trouble::Expired | Trouble::Refused(_))) = end
+            && self.position == position
+        {
             self.sign.take_back(heard);
         }
         end
