@@ -16,6 +16,10 @@ use std::time::Instant;
 use firebreak::inventory::Cluster;
 use firebreak::object::Object;
 
+/// That of the program: how much is held depends on it.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// What the process has in memory, in MB.
 fn resident() -> f64 {
     const PAGE: f64 = 4096.0;
