@@ -285,8 +285,8 @@ async fn a_connection_that_says_nothing_is_given_up() {
     assert_eq!(pods(&watch), ["pg-0", "unheard"]);
 }
 
-#[tokio::test(start_paused = true)]
-async fn what_no_watch_tells_is_listed() {
+/// The watch of a cluster with a pod of which no watch tells.
+async fn with_an_unheard_pod() -> (Fake, Arc<Watch>) {
     let fake = with_pods(1);
     let watch = fake.watch();
     ready(&watch).await;
@@ -299,8 +299,35 @@ async fn what_no_watch_tells_is_listed() {
         kind.silent = true;
         kind.objects.insert(name, unheard);
     });
+    (fake, watch)
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_no_watch_tells_is_listed() {
+    let (_fake, watch) = with_an_unheard_pod().await;
     until("listed", || pods(&watch) == ["pg-0", "unheard"]).await;
     assert_eq!(unavailable(&watch), "");
+}
+
+/// Watches that tell nothing are ended like this, long before anyone wonders at their silence.
+async fn hides_no_change(end: fn(&Fake)) {
+    let (fake, watch) = with_an_unheard_pod().await;
+    for _ in 0..3 {
+        pass(30).await;
+        end(&fake);
+        assert_eq!(unavailable(&watch), "");
+    }
+    assert_eq!(pods(&watch), ["pg-0", "unheard"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn watches_that_are_cut_off_before_their_first_event_hide_no_change() {
+    hides_no_change(Fake::cut).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn watches_that_end_before_their_time_and_their_first_event_hide_no_change() {
+    hides_no_change(Fake::hang_up).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -381,7 +408,10 @@ async fn watches_that_begin_well_and_then_fail_hide_no_change() {
     fake.with("Pod", |kind| kind.objection = Some(failure));
     fake.cut();
     fake.put("Pod", "db/late", pod());
-    pass(240).await;
+    for _ in 0..600 {
+        pass(1).await;
+        assert_eq!(unavailable(&watch), "");
+    }
     assert_eq!(pods(&watch), ["late", "pg-0"]);
 }
 
@@ -488,10 +518,13 @@ async fn a_bound_that_is_shorter_than_the_time_between_bookmarks_is_kept_all_the
         ..Settings::default()
     });
     ready(&watch).await;
+    fake.requests();
     for _ in 0..300 {
         pass(1).await;
         assert_eq!(unavailable(&watch), "");
     }
+    let lists = fake.requests();
+    assert!(!lists.iter().any(|it| it.contains("limit=")), "{lists:?}");
     fake.down(true);
     pass(11).await;
     let why = unavailable(&watch);

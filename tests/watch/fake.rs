@@ -297,6 +297,15 @@ impl Fake {
         }
     }
 
+    /// Ends every watch before its time, as if all were well.
+    pub(crate) fn hang_up(&self) {
+        for kind in &mut self.state().kinds {
+            for watcher in kind.watchers.drain(..) {
+                watcher.close_channel();
+            }
+        }
+    }
+
     /// Every position so far is too old from here on, and whoever watches is told.
     pub(crate) fn expire(&self, kind: &str) {
         self.state().version += 1;

@@ -23,6 +23,10 @@ const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_s
 const STEADY: Duration = Duration::from_secs(15);
 /// How long a kind may be refused before it counts as one that cannot be known.
 const PATIENCE: Duration = Duration::from_mins(1);
+/// After so many watches that were cut short, with nothing heard between, only a list shows what is there. One may be cut
+/// off by chance. Where the next one is too, something on the way keeps back what is told, or the API server has yet to
+/// come to this position, as after a backup of etcd was put back; and each new watch would look alive.
+const CUTS: u32 = 2;
 
 /// How long watches are asked to last, each a time between these two, so that all are heard of within the
 /// bound. Where bookmarks come too seldom for that, they are ended and begun again in time.
@@ -107,8 +111,8 @@ pub(super) struct Feed {
     position: Option<String>,
     /// Whether lists come as streams, as far as is known.
     streams: bool,
-    /// Whether nothing was heard in the last watch.
-    silent: bool,
+    /// How many watches were cut short since an event came, or one lasted.
+    cuts: u32,
     backoff: Backoff,
     refused: Option<Instant>,
     marked: bool,
@@ -134,7 +138,7 @@ impl Feed {
             sign,
             position: None,
             streams: true,
-            silent: false,
+            cuts: 0,
             refused: None,
             marked: false,
         }
@@ -162,12 +166,16 @@ impl Feed {
     /// Lists where there is need, and follows until the API server ends it.
     async fn step(&mut self) -> Result<(), End> {
         let lines = match self.position.clone() {
-            None => self.list().await?,
-            Some(position) => self.resume(&position).await?,
+            Some(position) if self.cuts < CUTS => self.resume(&position).await?,
+            _ => self.list().await?,
         };
         let (heard, position) = (self.sign.heard(), self.position.clone());
+        let opened = Instant::now();
         self.found().await?;
         let end = self.follow(lines).await;
+        // Half, because the API server began to count before its answer was here.
+        let lasted = end.is_ok() && opened.elapsed() >= self.shared.lasting.0 / 2;
+        self.cuts = if lasted { 0 } else { self.cuts + 1 };
         // An objection may be the first line of an answer that began well, which was no sign of life then.
         if let Err(End::Trouble(Trouble::Expired | Trouble::Refused(_))) = end
             && self.position == position
@@ -283,7 +291,7 @@ impl Feed {
                 Event::Error(status) => return Err(status.into()),
             };
             self.position = Some(position);
-            self.silent = false;
+            self.cuts = 0;
             self.sign.alive();
         }
         Ok(())
@@ -309,17 +317,7 @@ impl Feed {
                 self.backoff.answered();
             }
             Trouble::Refused(status) => self.refuse(status).await?,
-            Trouble::Broken(_) => self.lose(&trouble.to_string()),
-            Trouble::Silent(_) => {
-                let was_open = self.sign.is_watching();
-                self.lose(&trouble.to_string());
-                // A connection may be cut off without a word. Where the next one is silent too, something on the way keeps
-                // back what is told, or the API server has yet to come to this position, as after a backup of etcd was put
-                // back. Each new watch would look alive, and only a list shows what is there.
-                if was_open && std::mem::replace(&mut self.silent, true) {
-                    self.position = None;
-                }
-            }
+            Trouble::Broken(_) | Trouble::Silent(_) => self.lose(&trouble.to_string()),
             Trouble::Unread(why) => {
                 // From the same position on it would be told the same again, and look alive: only a list shows what
                 // is there.

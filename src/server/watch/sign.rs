@@ -108,7 +108,7 @@ impl Sign {
         self.settled.load(Ordering::Acquire)
     }
 
-    pub(super) fn is_watching(&self) -> bool {
+    fn is_watching(&self) -> bool {
         matches!(**self.state.load(), State::Watching)
     }
 

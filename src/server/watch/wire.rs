@@ -1,7 +1,6 @@
 //! Requests to the API server: an answer whole, or line by line.
 
 use std::fmt;
-use std::ops::Range;
 use std::time::Duration;
 
 use http::header::ACCEPT;
@@ -232,19 +231,12 @@ pub(super) struct Lines {
 impl Lines {
     /// The next line; `None` at the end. Nothing is lost when it is not waited for.
     pub(super) async fn next(&mut self) -> Result<Option<&[u8]>, Trouble> {
-        let Some(line) = self.whole_line().await? else {
-            return Ok(None);
-        };
-        (self.begins, self.searched) = (line.end + 1, line.end + 1);
-        Ok(self.buffer.get(line))
-    }
-
-    /// Reads until the next line has its end; where in the buffer it lies.
-    async fn whole_line(&mut self) -> Result<Option<Range<usize>>, Trouble> {
         loop {
             let fresh = self.buffer.get(self.searched..).unwrap_or_default();
             if let Some(ends) = fresh.iter().position(|byte| *byte == b'\n') {
-                return Ok(Some(self.begins..self.searched + ends));
+                let line = self.begins..self.searched + ends;
+                (self.begins, self.searched) = (line.end + 1, line.end + 1);
+                return Ok(self.buffer.get(line));
             }
             self.buffer.drain(..std::mem::take(&mut self.begins));
             self.searched = self.buffer.len();
