@@ -145,6 +145,61 @@ async fn a_refusal_of_streams_is_remembered() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn any_error_in_a_streaming_list_falls_back_to_a_paged_list() {
+    let status =
+        |code: u16| json!({"kind": "Status", "code": code, "message": "no progress notify"});
+    for error in [
+        status(500),
+        status(503),
+        status(504),
+        status(429),
+        status(410),
+        json!("garbled"),
+    ] {
+        let fake = with_pods(2);
+        fake.streams(true);
+        fake.with("Pod", |kind| kind.stream_error = Some(error.clone()));
+        let watch = fake.watch();
+        pass(2).await;
+        assert_eq!(pods(&watch), ["pg-0", "pg-1"], "{error}");
+        fake.put("Pod", "db/pg-2", pod());
+        until("the watch follows", || pods(&watch).len() == 3).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_silent_watch_hides_no_change_for_longer_than_staleness() {
+    for seconds in [10, 30, 90, 120] {
+        let fake = with_pods(1);
+        let watch = fake.watch_with(Settings {
+            staleness: Duration::from_secs(seconds),
+            ..Settings::default()
+        });
+        ready(&watch).await;
+        // As after etcd was restored: every watch opens and ends cleanly, without an event.
+        fake.with("Pod", |kind| kind.silent = true);
+        fake.rewind();
+        fake.put("Pod", "db/late", pod());
+        pass(seconds).await;
+        assert_eq!(pods(&watch), ["late", "pg-0"], "staleness {seconds}s");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_kind_with_regular_bookmarks_is_not_relisted() {
+    let fake = with_pods(1);
+    let watch = fake.watch();
+    ready(&watch).await;
+    fake.requests();
+    pass(170).await;
+    let requests = fake.requests();
+    assert!(
+        !requests.iter().any(|it| it.contains("limit=")),
+        "{requests:?}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
 async fn every_change_is_seen() {
     let fake = with_pods(1);
     let watch = fake.watch();
@@ -518,13 +573,10 @@ async fn a_bound_that_is_shorter_than_the_time_between_bookmarks_is_kept_all_the
         ..Settings::default()
     });
     ready(&watch).await;
-    fake.requests();
     for _ in 0..300 {
         pass(1).await;
         assert_eq!(unavailable(&watch), "");
     }
-    let lists = fake.requests();
-    assert!(!lists.iter().any(|it| it.contains("limit=")), "{lists:?}");
     fake.down(true);
     pass(11).await;
     let why = unavailable(&watch);

@@ -43,6 +43,8 @@ pub(crate) struct Served {
     pub(crate) objection: Option<Value>,
     /// How long it takes to object to a position, once the answer has begun.
     pub(crate) ponders: Duration,
+    /// The error that ends a streaming list, in a response that starts with 200.
+    pub(crate) stream_error: Option<Value>,
     /// Whether its watches say nothing.
     pub(crate) silent: bool,
 }
@@ -547,6 +549,9 @@ impl Served {
     }
 
     fn stream(&mut self, version: u64) -> Response<Body> {
+        if let Some(status) = &self.stream_error {
+            return answer(200, &json!({"type": "ERROR", "object": status}));
+        }
         let (sender, receiver) = unbounded();
         let added = |object: &Value| json!({"type": "ADDED", "object": self.typed(object.clone())});
         let lines = self.objects.values().map(added);

@@ -11,14 +11,11 @@ use super::backoff::{self, Backoff};
 use super::decode::{self, Event, Status};
 use super::served::Served;
 use super::sign::{Sign, Signs};
+use super::timing::{SILENCE, refresh_age, retry_after};
 use super::wire::{self, Lines, Start, Trouble};
 use crate::inventory::Cluster;
 use crate::object::{Object, ObjectRef};
 
-/// How long a watch is asked to last, where bookmarks tell often enough that it is alive.
-const LASTING: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mins(5));
-/// How long nothing may be heard. Bookmarks come every minute.
-const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_secs(90));
 /// A watch that lived so long was no failure.
 const STEADY: Duration = Duration::from_secs(15);
 /// How long a kind may be refused before it counts as one that cannot be known.
@@ -27,17 +24,6 @@ const PATIENCE: Duration = Duration::from_mins(1);
 /// off by chance. Where the next one is too, something on the way keeps back what is told, or the API server has yet to
 /// come to this position, as after a backup of etcd was put back; and each new watch would look alive.
 const CUTS: u32 = 2;
-
-/// How long watches are asked to last, each a time between these two, so that all are heard of within the
-/// bound. Where bookmarks come too seldom for that, they are ended and begun again in time.
-pub(super) fn lasting(bound: Duration) -> (Duration, Duration) {
-    if bound > SILENCE.1 {
-        return LASTING;
-    }
-    // Whole seconds, as the API server takes them; none means that it may choose.
-    let seconds = |part: u32| Duration::from_secs((bound / part).as_secs().max(1));
-    (seconds(4), seconds(2))
-}
 
 /// What a watch tells.
 #[derive(Debug)]
@@ -113,6 +99,8 @@ pub(super) struct Feed {
     streams: bool,
     /// How many watches were cut short since an event came, or one lasted.
     cuts: u32,
+    /// The age at which the kind is relisted.
+    refresh_age: Duration,
     backoff: Backoff,
     refused: Option<Instant>,
     marked: bool,
@@ -134,6 +122,7 @@ impl Feed {
     pub(super) fn new(shared: Shared, sign: Arc<Sign>) -> Self {
         Self {
             backoff: Backoff::new(&shared.back),
+            refresh_age: refresh_age(shared.staleness),
             shared,
             sign,
             position: None,
@@ -150,6 +139,7 @@ impl Feed {
             let begun = Instant::now();
             let end = match self.step().await {
                 Err(End::Trouble(trouble)) => self.mourn(&trouble).await,
+                Ok(()) if self.is_due() => continue,
                 other => other,
             };
             if matches!(end, Err(End::Deaf)) {
@@ -166,22 +156,15 @@ impl Feed {
     /// Lists where there is need, and follows until the API server ends it.
     async fn step(&mut self) -> Result<(), End> {
         let lines = match self.position.clone() {
-            Some(position) if self.cuts < CUTS => self.resume(&position).await?,
+            Some(position) if self.cuts < CUTS && !self.is_due() => self.resume(&position).await?,
             _ => self.list().await?,
         };
-        let (heard, position) = (self.sign.heard(), self.position.clone());
         let opened = Instant::now();
         self.found().await?;
         let end = self.follow(lines).await;
         // Half, because the API server began to count before its answer was here.
         let lasted = end.is_ok() && opened.elapsed() >= self.shared.lasting.0 / 2;
         self.cuts = if lasted { 0 } else { self.cuts + 1 };
-        // An objection may be the first line of an answer that began well, which was no sign of life then.
-        if let Err(End::Trouble(Trouble::Expired | Trouble::Refused(_))) = end
-            && self.position == position
-        {
-            self.sign.take_back(heard);
-        }
         end
     }
 
@@ -195,14 +178,24 @@ impl Feed {
         wire::watch(&self.shared.client, self.served(), start, lasting).await
     }
 
-    /// The watch from this position on. What has grown too old to be judged by is listed anew instead: it would count as
-    /// fresh as soon as the watch is open, before all that was missed has come, or an objection to the position.
+    /// The watch from this position on. A stale cache is relisted instead: it would count as fresh at the first event,
+    /// before the rest of what it missed has arrived.
     async fn resume(&self, position: &str) -> Result<Lines, Trouble> {
         let lines = self.open(Start::After(position)).await?;
         if self.is_old() {
             return Err(Trouble::Expired);
         }
         Ok(lines)
+    }
+
+    /// Returns how long the watch may stay silent before the kind is relisted.
+    fn until_due(&self) -> Duration {
+        let age = self.sign.age().unwrap_or(Duration::MAX);
+        self.refresh_age.saturating_sub(age)
+    }
+
+    fn is_due(&self) -> bool {
+        self.until_due().is_zero()
     }
 
     fn is_old(&self) -> bool {
@@ -221,8 +214,13 @@ impl Feed {
         let permit = lists.acquire().await.map_err(|_| End::Deaf)?;
         if self.streams {
             match self.list_as_stream().await {
-                Err(End::Trouble(trouble)) if is_refusal_of_streams(&trouble) => {
-                    self.streams = false;
+                Err(End::Trouble(trouble)) => {
+                    let resource = self.served().resource();
+                    tracing::debug!(resource, error = %trouble, "streaming list failed, falling back to a paged list");
+                    self.streams = !is_refusal_of_streams(&trouble);
+                    if let Trouble::Refused(status) = &trouble {
+                        sleep(retry_after(status)).await;
+                    }
                 }
                 other => return other,
             }
@@ -240,7 +238,9 @@ impl Feed {
         let mut lines = self.open(Start::Everything).await?;
         let mut list = empty(self.shared.recording);
         loop {
-            let Some(event) = self.next(&mut lines).await? else {
+            let silence = backoff::between(SILENCE.0, SILENCE.1);
+            let next = timeout(silence, self.next(&mut lines)).await;
+            let Some(event) = next.unwrap_or(Err(Trouble::Silent(silence)))? else {
                 let why = "it ended before the list was complete".to_owned();
                 return Err(Trouble::Broken(why).into());
             };
@@ -268,15 +268,16 @@ impl Feed {
 
     /// The next event; `None` where the API server ended the watch.
     async fn next(&self, lines: &mut Lines) -> Result<Option<Event>, Trouble> {
-        let silence = backoff::between(SILENCE.0, SILENCE.1);
-        let line = timeout(silence, lines.next()).await;
-        let line = line.unwrap_or(Err(Trouble::Silent(silence)))?;
+        let line = lines.next().await?;
         let event = line.map(|line| decode::event(line, self.served()));
         Ok(event.transpose()?)
     }
 
     async fn follow(&mut self, mut lines: Lines) -> Result<(), End> {
-        while let Some(event) = self.next(&mut lines).await? {
+        // Silence ends the watch without an error; the next step relists.
+        while let Ok(next) = timeout(self.until_due(), self.next(&mut lines)).await
+            && let Some(event) = next?
+        {
             let sign = Arc::clone(&self.sign);
             let position = match event {
                 Event::Applied(object, position) => {
@@ -358,11 +359,7 @@ impl Feed {
         } else {
             self.lose(&format!("{code}: {message}"));
         }
-        let wait = status
-            .details
-            .as_ref()
-            .map_or(0, |it| it.retry_after_seconds);
-        sleep(Duration::from_secs(wait.min(60))).await;
+        sleep(retry_after(status)).await;
         Ok(())
     }
 

@@ -11,6 +11,7 @@ mod served;
 mod wire;
 mod once;
 mod sign;
+mod timing;
 mod feed;
 mod keeper;
 mod kinds;
@@ -113,7 +114,7 @@ impl Watch {
             lists: Arc::new(Semaphore::new(LISTS)),
             openings: Arc::new(Semaphore::new(OPENINGS)),
             staleness: self.settings.staleness,
-            lasting: feed::lasting(self.settings.staleness),
+            lasting: timing::lasting(self.settings.staleness),
             rediscover: Arc::clone(&rediscover),
             back: watch::Sender::new(()),
             signs: Arc::clone(&self.signs),

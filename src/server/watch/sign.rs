@@ -55,10 +55,6 @@ pub(super) struct Sign {
     warned: AtomicBool,
 }
 
-/// When a watch was heard of.
-#[derive(Clone, Copy)]
-pub(super) struct Heard(u64);
-
 impl Sign {
     pub(super) fn new(served: Served) -> Arc<Self> {
         Arc::new(Self {
@@ -77,16 +73,6 @@ impl Sign {
     pub(super) fn alive(&self) {
         let now = u64::try_from(self.epoch.elapsed().as_millis()).unwrap_or(u64::MAX);
         self.seen.store(now.saturating_add(1), Ordering::Relaxed);
-    }
-
-    /// When that was last.
-    pub(super) fn heard(&self) -> Heard {
-        Heard(self.seen.load(Ordering::Relaxed))
-    }
-
-    /// What was heard after that does not count.
-    pub(super) fn take_back(&self, to: Heard) {
-        self.seen.store(to.0, Ordering::Relaxed);
     }
 
     /// How long ago it was heard of.
@@ -139,7 +125,6 @@ impl Sign {
         } else {
             tracing::debug!(resource, "watch goes on");
         }
-        self.alive();
     }
 
     /// It is cut off. Watches end all the time; it is a matter for people only where it is `grave`.
