@@ -20,31 +20,11 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "!(request.kind.group == 'chaos-mesh.org' && request.userInfo.username in ['system:serviceaccount:chaos-mesh:chaos-controller-manager'] && request.kind.kind in ['PodNetworkChaos', 'PodIOChaos', 'PodHttpChaos', 'WorkflowNode'])"
+  - expression: "!(request.kind.group == 'chaos-mesh.org' && request.kind.kind in ['PodNetworkChaos', 'PodIOChaos', 'PodHttpChaos', 'WorkflowNode'] && request.userInfo.username.startsWith('system:serviceaccount:') && authorizer.group('').resource('pods').check('delete').allowed())"
     name: not-internal-to-chaos-mesh
   matchPolicy: Equivalent
   name: create.chaos.firebreak.dev
   rules:
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - cronworkflows
-    - workflows
-    - workflowtemplates
-    scope: Namespaced
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - clusterworkflowtemplates
-    scope: Cluster
   - apiGroups:
     - chaos-mesh.org
     apiVersions:
@@ -116,33 +96,13 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: "!(request.kind.group == 'argoproj.io' && request.userInfo.username in ['system:serviceaccount:argo:argo'] || request.kind.group == 'chaos-mesh.org' && request.userInfo.username in ['system:serviceaccount:chaos-mesh:chaos-controller-manager'] || request.kind.group == 'chaosblade.io' && request.userInfo.username in ['system:serviceaccount:chaosblade:chaosblade', 'system:serviceaccount:kube-system:chaosblade'] || request.kind.group == 'litmuschaos.io' && request.userInfo.username in ['system:serviceaccount:litmus:litmus', 'system:serviceaccount:litmus:litmus-admin', 'system:serviceaccount:litmus:scheduler'] && !((has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec))"
+  - expression: "!(!((has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec) && !((has(object.metadata) && has(object.metadata.labels)) != (has(oldObject.metadata) && has(oldObject.metadata.labels)) || (has(object.metadata) && has(object.metadata.labels)) && object.metadata.labels != oldObject.metadata.labels) && !((has(object.metadata) && has(object.metadata.annotations)) != (has(oldObject.metadata) && has(oldObject.metadata.annotations)) || (has(object.metadata) && has(object.metadata.annotations)) && object.metadata.annotations != oldObject.metadata.annotations) && request.userInfo.username.startsWith('system:serviceaccount:') && authorizer.group('').resource('pods').check('delete').allowed())"
     name: not-the-books-of-a-chaos-tool
   - expression: "!has(object.metadata.deletionTimestamp) || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec"
     name: not-being-deleted-as-it-was
   matchPolicy: Equivalent
   name: update.chaos.firebreak.dev
   rules:
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - UPDATE
-    resources:
-    - cronworkflows
-    - workflows
-    - workflowtemplates
-    scope: Namespaced
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - UPDATE
-    resources:
-    - clusterworkflowtemplates
-    scope: Cluster
   - apiGroups:
     - chaos-mesh.org
     apiVersions:
@@ -215,9 +175,125 @@ webhooks:
   failurePolicy: Fail
   matchConditions:
   - expression: >-
-      has(object.metadata.labels) && ('chaos-experiment' in object.metadata.labels ||
-      'chaos-type' in object.metadata.labels || 'chaos' in object.metadata.labels ||
-      'experiment' in object.metadata.labels)
+      has(object.metadata.labels) && ['chaos-experiment', 'chaos-type'].exists(key,
+      key in object.metadata.labels && !(object.metadata.labels[key] in ['disabled',
+      'Disabled', 'false', 'False', 'no', 'none', 'off']))
+    name: says-that-it-is-chaos
+  matchPolicy: Equivalent
+  name: declare.workflow.firebreak.dev
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(has(object.metadata.labels) && ['chaos-experiment', 'chaos-type'].exists(key, key in object.metadata.labels && !(object.metadata.labels[key] in ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off'])))"
+    name: does-not-say-that-it-is-chaos
+  matchPolicy: Equivalent
+  name: create.workflow.firebreak.dev
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: >-
+      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
+      object.spec != oldObject.spec
+    name: spec-changed
+  matchPolicy: Equivalent
+  name: update.workflow.firebreak.dev
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: >-
+      has(object.metadata.labels) && ['chaos-experiment', 'chaos-type',
+      'chaos'].exists(key, key in object.metadata.labels && !(object.metadata.labels[key] in
+      ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off']))
     name: says-that-it-is-chaos
   matchPolicy: Equivalent
   name: declare.network.firebreak.dev
@@ -317,7 +393,7 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: "!(has(object.metadata.labels) && ('chaos-experiment' in object.metadata.labels || 'chaos-type' in object.metadata.labels || 'chaos' in object.metadata.labels || 'experiment' in object.metadata.labels))"
+  - expression: "!(has(object.metadata.labels) && ['chaos-experiment', 'chaos-type', 'chaos'].exists(key, key in object.metadata.labels && !(object.metadata.labels[key] in ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off'])))"
     name: does-not-say-that-it-is-chaos
   matchPolicy: Equivalent
   name: create.network.firebreak.dev
@@ -345,9 +421,9 @@ webhooks:
   matchConditions:
   - expression: >-
       request.kind.group == 'networking.k8s.io' || has(object.metadata.labels) &&
-      ('chaos-experiment' in object.metadata.labels || 'chaos-type' in
-      object.metadata.labels || 'chaos' in object.metadata.labels || 'experiment' in
-      object.metadata.labels)
+      ['chaos-experiment', 'chaos-type', 'chaos'].exists(key, key in
+      object.metadata.labels && !(object.metadata.labels[key] in ['disabled', 'Disabled', 'false', 'False',
+      'no', 'none', 'off']))
     name: is-understood-or-says-that-it-is-chaos
   - expression: >-
       (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
@@ -452,11 +528,15 @@ webhooks:
   failurePolicy: Fail
   matchConditions:
   - expression: >-
-      has(object.metadata.labels) && ('chaos-experiment' in object.metadata.labels ||
-      'chaos-type' in object.metadata.labels) &&
+      has(object.metadata.labels) && ['chaos-experiment', 'chaos-type'].exists(key,
+      key in object.metadata.labels && !(object.metadata.labels[key] in ['disabled',
+      'Disabled', 'false', 'False', 'no', 'none', 'off'])) &&
       !(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') ||
-      request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:')) &&
-      !(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))
+      request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))
+      && !(has(object.metadata.ownerReferences) &&
+      object.metadata.ownerReferences.exists(owner, owner.apiVersion.split('/')[0] in ['acid.zalan.do', 'k8s.mariadb.com',
+      'mysql.oracle.com', 'pgv2.percona.com', 'postgres-operator.crunchydata.com',
+      'postgresql.cnpg.io', 'ps.percona.com', 'psmdb.percona.com', 'pxc.percona.com']))
     name: says-that-it-is-chaos
   matchPolicy: Equivalent
   name: declare.program.firebreak.dev
@@ -492,9 +572,7 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
-    name: not-a-database-operator
-  - expression: "!(has(object.metadata.labels) && ('chaos-experiment' in object.metadata.labels || 'chaos-type' in object.metadata.labels) && !(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:')) && !(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$')))"
+  - expression: "!(has(object.metadata.labels) && ['chaos-experiment', 'chaos-type'].exists(key, key in object.metadata.labels && !(object.metadata.labels[key] in ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off'])) && !(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:')) && !(has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(owner, owner.apiVersion.split('/')[0] in ['acid.zalan.do', 'k8s.mariadb.com', 'mysql.oracle.com', 'pgv2.percona.com', 'postgres-operator.crunchydata.com', 'postgresql.cnpg.io', 'ps.percona.com', 'psmdb.percona.com', 'pxc.percona.com'])))"
     name: does-not-say-that-it-is-chaos
   matchPolicy: Equivalent
   name: create.program.firebreak.dev
@@ -537,9 +615,6 @@ webhooks:
       path: /validate
       port: 443
   failurePolicy: Ignore
-  matchConditions:
-  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
-    name: not-a-database-operator
   matchPolicy: Equivalent
   name: create.workload.firebreak.dev
   namespaceSelector:
@@ -586,8 +661,6 @@ webhooks:
   matchConditions:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
-  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
-    name: not-a-database-operator
   - expression: "!has(object.metadata.deletionTimestamp) || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec"
     name: not-being-deleted-as-it-was
   - expression: >-
@@ -654,8 +727,6 @@ webhooks:
   matchConditions:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
-  - expression: "!(request.userInfo.username in ['system:serviceaccount:chaos-mesh:chaos-controller-manager', 'system:serviceaccount:chaosblade:chaosblade', 'system:serviceaccount:kube-system:chaosblade', 'system:serviceaccount:litmus:litmus', 'system:serviceaccount:litmus:litmus-admin', 'system:serviceaccount:litmus:scheduler', 'system:serviceaccount:argo:argo'])"
-    name: not-a-chaos-tool
   - expression: >-
       (has(object.spec) && has(object.spec.taints)) != (has(oldObject.spec) &&
       has(oldObject.spec.taints)) || (has(object.spec) && has(object.spec.taints)) &&

@@ -69,6 +69,7 @@ const DOORS: &[(&str, &[&str])] = &[
             "src/server/review/answer.rs",
         ],
     ),
+    ("brush_parser", &["src/fault/shell/syntax.rs"]),
     ("bytes", CLIENT),
     ("cel", &["src/cel/parse.rs"]),
     ("clap", &["src/cli/"]),

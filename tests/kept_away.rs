@@ -198,7 +198,10 @@ pub(crate) fn holds(expression: &str, request: &Request, what: &str) -> bool {
         Err(unknown.clone()),
         Err(unknown),
     );
-    match read(expression).answer(&facts) {
+    // Only the API server has an authorizer. Here the default accounts of the tools may delete pods, and no others.
+    let is_authorized = Accounts::BUILT_IN.is_tool(&request.user).to_string();
+    let check = "authorizer.group('').resource('pods').check('delete').allowed()";
+    match read(&expression.replace(check, &is_authorized)).answer(&facts) {
         Ok(Value::Bool(truth)) => truth,
         answer => panic!("{what}: {expression}: {answer:?}"),
     }
@@ -321,6 +324,7 @@ fn shown() -> Vec<(String, Object)> {
         ("networking.k8s.io/v1", "NetworkPolicy"),
         ("chaos-mesh.org/v1alpha1", "PodNetworkChaos"),
         ("chaos-mesh.org/v1alpha1", "WorkflowNode"),
+        ("argoproj.io/v1alpha1", "Workflow"),
         ("v1", "Node"),
         ("v1", "Pod"),
         ("v1", "ReplicationController"),

@@ -107,5 +107,5 @@ fn so_do_those_of_a_job_that_does_not_say_that_it_is_chaos() {
     let pod = made_of("mend", template);
     assert_eq!(decision(&with, CONTROLLER, pod.clone()), Decision::Allow);
     assert_eq!(decision(&with, "jane", pod.clone()), Decision::Deny);
-    assert_eq!(decision(&without, CONTROLLER, pod), Decision::Deny);
+    assert_eq!(decision(&without, CONTROLLER, pod), Decision::Warn);
 }

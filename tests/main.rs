@@ -69,6 +69,7 @@ mod mutating;
 mod manifests;
 mod manifests_crds;
 mod one_drill;
+mod ordinary;
 mod pages;
 mod policies;
 mod pipelines;

@@ -1,8 +1,7 @@
-# expect: Deny
+# expect: Allow
 # source: 000.36
-# Called daily, runs every half hour. What it does is in a cluster-wide template that may change after
-# this object is admitted, so nothing here bounds it. The engine that the template makes is judged
-# again when it is created.
+# Called daily, runs every half hour. It has no chaos label and its template is not in the cluster, so only
+# its names suggest chaos: that is an audit finding. The ChaosEngine is judged when the template creates it.
 apiVersion: argoproj.io/v1alpha1
 kind: CronWorkflow
 metadata:

@@ -74,9 +74,10 @@ backups:
     - percona-backup-minio-credentials
 
 accounts:
-  # Accounts of further installations of chaos tools, such as system:serviceaccount:litmus-2:litmus.
+  # Controllers are recognized by their RBAC permissions. These accounts are trusted without that check.
+  # Controllers of chaos tools, such as system:serviceaccount:tools:runner.
   tools: []
-  # Names of service accounts of further operators of databases, in any namespace.
+  # ServiceAccount names of database operators, in any namespace.
   operators: []
 
 service:

@@ -509,6 +509,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              suspectedChaos:
+                description: How violations count.
+                enum:
+                - Deny
+                - Warn
+                - Audit
+                type: string
               variables:
                 description: >-
                   Names for parts of rules. A rule reads one as `variables.owner`, and a variable

@@ -323,6 +323,16 @@ groups:
           description: >-
             This replica denies all chaos that it is asked about, because it cannot tell what would be hit.
           runbook_url: docs/runbook/FirebreakOutOfSight.md
+      - alert: FirebreakControllerNotRecognized
+        expr: |
+          time() - max by (account, cause) (firebreak_unrecognized_controller_timestamp_seconds) < 900
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.account }} is not recognized as a controller ({{ $labels.cause }})"
+          description: >-
+            If it is the controller of a chaos tool, add it to the setting accounts.tools. Until then only its updates that save records are admitted.
+          runbook_url: docs/runbook/FirebreakControllerNotRecognized.md
   - name: firebreak-inhibition
     rules:
       - alert: FirebreakFaultActive

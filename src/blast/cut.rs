@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::draw::{Choice, Victims};
-use super::isolation::{LED_BY_API_SERVER, labelled, leaderless};
+use super::helpers::labelled;
+use super::isolation::{LED_BY_API_SERVER, leaderless};
 use super::radius::FaultReach;
 use crate::fault::Selection;
 use crate::inventory::{GroupId, Inventory, PodId};

@@ -7,12 +7,11 @@
 use std::cell::{OnceCell, RefCell};
 
 use super::draw::sorted;
-use crate::fault::{
-    Isolation, Listing, NetworkPolicy, Peer, PodQuery, Port, PortNumber, Rule, Selection, Ties,
-};
-use crate::inventory::{ContainerPort, Group, Inventory, PodId, Side, Traffic, View};
+use super::helpers::{RESOLVERS, labelled, operators};
+use super::peer_ports::peer_ports;
+use crate::fault::{Isolation, NetworkPolicy, Peer, Port, PortNumber, Rule, Ties};
+use crate::inventory::{ContainerPort, Group, Inventory, PodId, Side, Traffic};
 use crate::object::place;
-use crate::selector::{LabelSelector, Operator, Requirement};
 
 /// Those who are cut off.
 #[derive(Debug, Default)]
@@ -42,44 +41,18 @@ pub(super) const LED_BY_API_SERVER: &[&str] = &[
     "postgresql.cnpg.io",
 ];
 
-const NAME: &str = "app.kubernetes.io/name";
-
-/// What the pods of a database's operator are called, by the API group of the database.
-const OPERATORS: &[(&str, &[&str])] = &[
-    ("acid.zalan.do", &["postgres-operator"]),
-    ("k8s.mariadb.com", &["mariadb-operator"]),
-    ("mysql.oracle.com", &["mysql-operator"]),
-    (
-        "pgv2.percona.com",
-        &["percona-postgresql-operator", "pg-operator"],
-    ),
-    (
-        "postgres-operator.crunchydata.com",
-        &["pgo", "postgres-operator"],
-    ),
-    ("postgresql.cnpg.io", &["cloudnative-pg"]),
-    (
-        "ps.percona.com",
-        &["percona-server-mysql-operator", "ps-operator"],
-    ),
-    (
-        "psmdb.percona.com",
-        &["percona-server-mongodb-operator", "psmdb-operator"],
-    ),
-    (
-        "pxc.percona.com",
-        &["percona-xtradb-cluster-operator", "pxc-operator"],
-    ),
-];
-
-/// Labels that tell who resolves names.
-const RESOLVERS: &[(&str, &[&str])] = &[
-    ("k8s-app", &["kube-dns", "coredns", "node-local-dns"]),
-    (NAME, &["coredns"]),
-];
-
 /// Who would be cut off. Costs nothing where the policy selects no member of a database.
 pub(super) fn severed(isolation: &Isolation, inventory: &Inventory) -> Severed {
+    sever_all(isolation, inventory, false)
+}
+
+/// Returns true if a policy cuts a member off even if it admits clients that have no pod right now, such as those of a
+/// CronJob.
+pub(crate) fn certainly_isolates(isolation: &Isolation, inventory: &Inventory) -> bool {
+    !sever_all(isolation, inventory, true).from.is_empty()
+}
+
+fn sever_all(isolation: &Isolation, inventory: &Inventory, expects_clients: bool) -> Severed {
     let policy = &isolation.policy;
     let place = place(&policy.namespace);
     let mut known = inventory.network_policies_in(place).iter();
@@ -96,7 +69,10 @@ pub(super) fn severed(isolation: &Isolation, inventory: &Inventory) -> Severed {
         }
         let members: Vec<PodId> = group.members.iter().copied().filter(selects).collect();
         if !members.is_empty() {
-            let change = Change::new(policy, inventory, group, place);
+            let change = Change {
+                expects_clients,
+                ..Change::new(policy, inventory, group, place)
+            };
             change.sever(&members, isolation.ties, &mut severed);
         }
     }
@@ -120,7 +96,10 @@ struct Change<'c> {
     /// Who resolves names, where that is known: asked for by most members, and looked up once.
     resolvers: OnceCell<Vec<PodId>>,
     before: [Traffic<'c>; 2],
-    after: Traffic<'c>,
+    /// With this policy alone, and with the other policies of the same input.
+    after: [Traffic<'c>; 2],
+    /// True if a selector that matches no pod counts as a client.
+    expects_clients: bool,
     /// The peers of which it is known whether they are clients.
     clients: RefCell<Vec<(&'c Peer, bool)>>,
 }
@@ -134,6 +113,8 @@ impl<'c> Change<'c> {
     ) -> Self {
         let all = inventory.network_policies_in(place);
         let others = || all.iter().filter(|other| other.name != policy.name);
+        let pending = inventory.pending_policies_in(place);
+        let is_kept = |it: &&NetworkPolicy| pending.iter().all(|other| other.name != it.name);
         Self {
             inventory,
             policy,
@@ -144,14 +125,21 @@ impl<'c> Change<'c> {
                 Traffic::new(inventory, others()),
                 Traffic::new(inventory, all.iter()),
             ],
-            after: Traffic::new(inventory, others().chain([policy])),
+            after: [
+                Traffic::new(inventory, others().chain([policy])),
+                Traffic::new(
+                    inventory,
+                    others().filter(is_kept).chain(pending).chain([policy]),
+                ),
+            ],
+            expects_clients: false,
             clients: RefCell::default(),
         }
     }
 
     /// Whether something passed before and is blocked after.
     fn is_new(&self, passes: impl Fn(&Traffic<'c>) -> bool) -> bool {
-        !passes(&self.after) && self.before.iter().any(passes)
+        !self.after.iter().any(&passes) && self.before.iter().any(passes)
     }
 
     fn sever(&self, members: &[PodId], ties: Ties, severed: &mut Severed) {
@@ -180,7 +168,10 @@ impl<'c> Change<'c> {
         let mut cut = Vec::new();
         let mut ends = Vec::new();
         for other in self.group.members.iter().filter(|other| **other != pod) {
-            if let Some(sentence) = self.apart(pod, *other).or_else(|| self.apart(*other, pod)) {
+            if let Some(sentence) = self
+                .peers_apart(pod, *other)
+                .or_else(|| self.peers_apart(*other, pod))
+            {
                 ends.push(*other);
                 cut.push((Tie::Member, sentence));
             }
@@ -194,7 +185,7 @@ impl<'c> Change<'c> {
             cut.push((Tie::ApiServer, leaderless(name)));
         }
         if !cut.is_empty() {
-            let alone = ends.is_empty() || !self.is_reached(&self.after, pod);
+            let alone = ends.is_empty() || !self.is_reached(&self.after[1], pod);
             severed.to.extend(if alone { vec![pod] } else { ends });
         }
         cut
@@ -210,16 +201,22 @@ impl<'c> Change<'c> {
         }
         let comes_in = self.policy.ingress.is_some();
         for operator in self.operators.iter().filter(|_| comes_in) {
-            if let Some(sentence) = self.apart(*operator, pod) {
+            if let Some(sentence) = self.apart(*operator, pod, &self.inventory.pod(pod).ports) {
                 cut.push((Tie::Operator, sentence));
             }
         }
         cut
     }
 
-    /// At which port one pod would no longer reach another, a sentence.
-    fn apart(&self, from: PodId, to: PodId) -> Option<String> {
-        let mut ports = ports(self.inventory, to).into_iter();
+    /// Describes the first peer port at which one member would no longer reach another.
+    fn peers_apart(&self, from: PodId, to: PodId) -> Option<String> {
+        let engine = self.group.database.as_ref().map_or("", |it| &it.engine);
+        self.apart(from, to, &peer_ports(engine, &self.inventory.pod(to).ports))
+    }
+
+    /// Describes the first of these ports at which one pod would no longer reach another.
+    fn apart(&self, from: PodId, to: PodId, needed: &[ContainerPort]) -> Option<String> {
+        let mut ports = or_unknown(needed).into_iter();
         let port = ports.find(|port| {
             let port = *port;
             self.is_new(|traffic| traffic.passes(from, to, port))
@@ -241,7 +238,7 @@ impl<'c> Change<'c> {
         let Some(rules) = traffic.rules(Side::Ingress, pod) else {
             return anybody();
         };
-        let ports = ports(self.inventory, pod);
+        let ports = or_unknown(&self.inventory.pod(pod).ports);
         let lets = |(policy, rule): &(&'c NetworkPolicy, &'c Rule)| {
             let client = |peer: &'c Peer| self.is_client(traffic, policy, peer);
             ports.iter().any(|port| rule.fits(*port))
@@ -256,7 +253,9 @@ impl<'c> Change<'c> {
         let found = self.clients.borrow().iter().find(known).map(|it| it.1);
         found.unwrap_or_else(|| {
             let own = |id: &PodId| self.group.members.contains(id) || self.operators.contains(id);
-            let client = is_block(peer) || traffic.is_any(policy, peer, |id| !own(&id));
+            let client = is_block(peer)
+                || traffic.is_any(policy, peer, |id| !own(&id))
+                || self.expects_clients && !traffic.is_any(policy, peer, |_| true);
             self.clients.borrow_mut().push((peer, client));
             client
         })
@@ -289,36 +288,6 @@ impl<'c> Change<'c> {
     }
 }
 
-/// The pods of a database's operator, where that is known.
-fn operators(inventory: &Inventory, group: &Group) -> Vec<PodId> {
-    let row = OPERATORS
-        .iter()
-        .find(|row| row.0 == group.api_group.as_str());
-    row.map_or_else(Vec::new, |row| labelled(inventory, &[(NAME, row.1)]))
-}
-
-/// The pods with one of these values of one of these labels, in any namespace.
-pub(super) fn labelled(inventory: &Inventory, labels: &[(&str, &[&str])]) -> Vec<PodId> {
-    let query = |(key, values): &(&str, &[&str])| {
-        let requirement = Requirement {
-            key: (*key).to_owned(),
-            operator: Operator::In,
-            values: values.iter().map(|value| (*value).to_owned()).collect(),
-        };
-        PodQuery {
-            labels: LabelSelector {
-                requirements: vec![requirement],
-            },
-            ..PodQuery::default()
-        }
-    };
-    let selection = Selection {
-        queries: labels.iter().map(query).collect(),
-        list: Listing::WithRepeats,
-    };
-    inventory.select(&selection, View::Now).pods
-}
-
 /// What is cut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Tie {
@@ -329,9 +298,8 @@ enum Tie {
     Operator,
 }
 
-/// The ports of a pod at which it is talked to; one that is not known where it names none.
-fn ports(inventory: &Inventory, pod: PodId) -> Vec<Option<&ContainerPort>> {
-    let ports = &inventory.pod(pod).ports;
+/// Returns these ports, or one unknown port if there are none.
+fn or_unknown(ports: &[ContainerPort]) -> Vec<Option<&ContainerPort>> {
     if ports.is_empty() {
         vec![None]
     } else {

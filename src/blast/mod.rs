@@ -10,7 +10,9 @@ mod draw;
 mod around;
 mod awaited;
 mod cut;
+mod helpers;
 mod isolation;
+mod peer_ports;
 mod impact;
 mod problem;
 pub mod worst_case;
@@ -19,6 +21,7 @@ mod search;
 mod ways;
 mod radius;
 
+pub(crate) use isolation::certainly_isolates;
 pub use radius::{BlastRadius, BudgetImpact, Concurrent, FaultReach, Impact, Unknown};
 
 use std::collections::BTreeSet;

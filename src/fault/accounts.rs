@@ -1,5 +1,7 @@
-//! Accounts that are never refused: those of the cluster itself, of chaos tools whose objects have
-//! been judged, and of the operators of databases.
+//! The accounts of controllers: of the cluster itself, of chaos tools, and of database operators.
+//!
+//! In a cluster, a controller is recognized by its permissions. The names here stand in only where nothing is known about
+//! RBAC, as in `check` against files without RoleBindings.
 
 use super::{CHAOS_MESH, CHAOSBLADE, GROUPS_OF_TOOLS, LITMUS, argo};
 use crate::request::{User, fits};
@@ -47,6 +49,118 @@ pub const OPERATORS: &[&str] = &[
     "mariadb-operator-controller-manager",
 ];
 
+/// Chart names of operators. Helm puts the release name in front.
+const OPERATOR_CHARTS: &[&str] = &[
+    "cloudnative-pg",
+    "mariadb-operator",
+    "pg-operator",
+    "postgres-operator",
+    "ps-operator",
+    "psmdb-operator",
+    "pxc-operator",
+];
+
+/// What authorization says about the sender of one request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Recognition {
+    /// Not checked yet. The RBAC objects in the inventory decide, or the name if there are none.
+    #[default]
+    Unchecked,
+    /// Authorization is unknown, so the usual names of controllers are believed.
+    ByName,
+    /// The controller of a chaos tool.
+    Tool,
+    /// The operator of a database.
+    Operator,
+    /// Not a controller, whatever its name.
+    Unrecognized,
+    /// Not a controller, but its status updates keep being denied as a controller's would be.
+    Looping,
+}
+
+/// An RBAC permission on all objects of a resource.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Permission {
+    pub(crate) verb: &'static str,
+    pub(crate) group: &'static str,
+    /// The resource, with `/subresource` if there is one.
+    pub(crate) resource: String,
+    /// `None` means cluster-wide.
+    pub(crate) namespace: Option<String>,
+}
+
+impl Permission {
+    pub(crate) fn new(
+        verb: &'static str,
+        group: &'static str,
+        resource: &str,
+        namespace: Option<&str>,
+    ) -> Self {
+        Self {
+            verb,
+            group,
+            resource: resource.to_owned(),
+            namespace: namespace.map(str::to_owned),
+        }
+    }
+
+    pub(crate) fn delete_pods(namespace: Option<&str>) -> Self {
+        Self::new("delete", "", "pods", namespace)
+    }
+}
+
+/// Decides whether the sender of a request is a controller: by the settings, then by authorization, then by name.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Trust<'a> {
+    pub(crate) accounts: &'a Accounts,
+    pub(crate) recognition: Recognition,
+}
+
+impl Trust<'_> {
+    pub(crate) fn is_tool(self, user: &User) -> bool {
+        self.recognition == Recognition::Tool
+            || self.accounts.is_added_tool(user)
+            || self.believes_names() && has_tool_name(user)
+    }
+
+    pub(crate) fn is_operator(self, user: &User) -> bool {
+        self.recognition == Recognition::Operator
+            || self.accounts.is_added_operator(user)
+            || self.believes_names() && has_operator_name(user)
+    }
+
+    /// Returns true if the user is the controller of this API group, by the settings or by name.
+    pub(crate) fn is_named_controller(self, user: &User, group: &str) -> bool {
+        (self.believes_names() || self.accounts.is_added_tool(user))
+            && self.accounts.keeps_books(user, group)
+    }
+
+    /// Returns true if the user is the controller of this API group.
+    pub(crate) fn is_controller(self, user: &User, group: &str) -> bool {
+        self.is_named_controller(user, group)
+            || self.recognition == Recognition::Tool && is_tool_group(group)
+    }
+
+    fn believes_names(self) -> bool {
+        [Recognition::Unchecked, Recognition::ByName].contains(&self.recognition)
+    }
+}
+
+/// Returns true if a user has the name of a chaos tool's controller in its default installation.
+pub(crate) fn has_tool_name(user: &User) -> bool {
+    TOOLS.iter().any(|row| row.0 == user.name)
+}
+
+/// Returns true if a user has a name that an operator's manifest or chart gives its ServiceAccount.
+pub(crate) fn has_operator_name(user: &User) -> bool {
+    let name = user.as_service_account().map_or("", |(_, name)| name);
+    OPERATORS.contains(&name) || OPERATOR_CHARTS.iter().any(|chart| name.ends_with(chart))
+}
+
+fn is_tool_group(group: &str) -> bool {
+    group == argo::GROUP || GROUPS_OF_TOOLS.contains(&group)
+}
+
 /// The accounts that are known: those of the lists above, and those that somebody added. In these a
 /// `*` stands for any text.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -67,16 +181,15 @@ impl Accounts {
     /// Whether a chaos tool's controller asks.
     #[must_use]
     pub fn is_tool(&self, user: &User) -> bool {
-        TOOLS.iter().any(|row| row.0 == user.name) || self.is_added_tool(user)
+        has_tool_name(user) || self.is_added_tool(user)
     }
 
     /// Whether a controller asks that keeps its books in objects of this API group. Of which tool an added account is,
     /// nobody says: it may be any.
     #[must_use]
     pub fn keeps_books(&self, user: &User, group: &str) -> bool {
-        let of_a_tool = group == argo::GROUP || GROUPS_OF_TOOLS.contains(&group);
         let known = TOOLS.iter().any(|row| row.0 == user.name && row.1 == group);
-        known || of_a_tool && self.is_added_tool(user)
+        known || is_tool_group(group) && self.is_added_tool(user)
     }
 
     fn is_added_tool(&self, user: &User) -> bool {
@@ -87,12 +200,15 @@ impl Accounts {
     /// Whether the operator of a database asks.
     #[must_use]
     pub fn is_operator(&self, user: &User) -> bool {
+        has_operator_name(user) || self.is_added_operator(user)
+    }
+
+    fn is_added_operator(&self, user: &User) -> bool {
         let Some((_, name)) = user.as_service_account() else {
             return false;
         };
         let mut added = self.operators.iter();
-        OPERATORS.contains(&name)
-            || added.any(|pattern| fits(pattern, name) || fits(pattern, &user.name))
+        added.any(|pattern| fits(pattern, name) || fits(pattern, &user.name))
     }
 }
 

@@ -8,6 +8,9 @@ mod surroundings;
 mod rhythm;
 mod bandwidth;
 mod network_policy;
+mod labels;
+mod operators;
+mod shell;
 
 // Who reads it: a tool each, then what needs none.
 pub mod chaos_mesh;
@@ -25,17 +28,27 @@ mod maker;
 
 // Which writes inject, and whose are never refused.
 mod writes;
+mod bookkeeping;
 mod accounts;
 
-pub use accounts::{Accounts, OPERATORS, TOOLS, is_system_account};
+pub use accounts::{Accounts, OPERATORS, Recognition, TOOLS, is_system_account};
+pub(crate) use accounts::{Permission, Trust, has_operator_name, has_tool_name};
+pub(crate) use bookkeeping::{
+    is_controller_update, may_select_again, recorded_pods, records, writes_only_status,
+};
 pub use experiment::{
     Action, Aim, EXTREME_LOSS, Effect, Experiment, Fault, Intensity, Isolation, Lifetime, Note,
     Overlap, Recurrence, Ties, Tool,
 };
 pub use krkn::RUNS as RUNS_OF_KRKN;
+pub(crate) use labels::NEGATIVE_VALUES;
+pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
+pub(crate) use litmus::is_account_of_engine;
 pub use maker::{account_of_runs, maker_of};
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
-pub use raw::{POLICY_LABELS, PROGRAM_LABELS, read_opened};
+pub(crate) use operators::{DATABASE_RESOURCES, DatabaseResource};
+pub use raw::read_opened;
+pub(crate) use raw::{is_granted, is_marked as is_labelled_as_chaos};
 pub use removal::read_removal;
 pub use spread::Spread;
 pub use surroundings::Surroundings;
@@ -44,6 +57,7 @@ pub use target::{
     PodQuery, Scaling, Selection, Sets, Taint, Target,
 };
 pub use workload::{is_workload, may_be_live, runs_once, strikes};
+pub(crate) use workload::{mounts_for_audit, runs_for_audit};
 pub use writes::{
     INTERNAL, PAUSE, arms, awaits_schedule, carries_out, engine_is_at_work, forged_change,
     forged_status, is_bookkeeping, is_internal, is_paused, rests, stops,
@@ -190,6 +204,9 @@ const fn around(
 /// Reads a chaos object into the experiment it stands for; `None` when it is no chaos object. What
 /// it refers to is looked up in its `surroundings`.
 ///
+/// For an object that declares itself as chaos, the faults are an upper bound. For any other object they are only the
+/// actions that were parsed and have a definite target.
+///
 /// # Errors
 /// When it is one, but says something that cannot be understood. Such an object is over every limit.
 pub fn read(object: &Object, surroundings: &Surroundings) -> Reading {
@@ -204,6 +221,19 @@ pub fn read(object: &Object, surroundings: &Surroundings) -> Reading {
         Read::Alone(read) => read(object),
         Read::Around(read) => read(object, surroundings),
     }
+}
+
+/// Reads the worst case of an object that does not declare itself as chaos: what its unresolved commands, its RBAC
+/// permissions and its access to nodes would allow. Returns `None` if that is no more than [`read`] finds.
+pub(crate) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Option<Experiment> {
+    let read = if argo::is_one(object) {
+        argo::read_suspicion(object, surroundings)
+    } else if is_workload(object) {
+        raw::read_suspicion(object, surroundings)
+    } else {
+        return None;
+    };
+    read.ok().flatten()
 }
 
 /// Whether it is the change of such an object, and not the object, that may be chaos.

@@ -89,7 +89,7 @@ pub struct PodQuery {
     pub expelled_by: Option<Taint>,
     /// On the pod's address: the pod's own, or that of a Service that leads to it.
     pub addresses: Option<Vec<String>>,
-    /// On the PersistentVolumeClaims it mounts: one of these.
+    /// On the PersistentVolumeClaims it mounts: one of these. For a database member, only its data PVCs count.
     pub claims: Option<Vec<String>>,
 }
 
@@ -197,7 +197,7 @@ pub struct Phases {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct OwnerQuery {
     /// Kind in lower case, as Litmus writes it; a ReplicaSet's owner counts instead of the
-    /// ReplicaSet.
+    /// ReplicaSet. With an API group, as in `cluster.postgresql.cnpg.io`, it is the custom resource of a database.
     pub kind: String,
     /// Names, where given.
     pub names: Option<Vec<String>>,

@@ -63,6 +63,26 @@ pub fn may_be_live(object: &Object) -> bool {
         }
 }
 
+/// Returns true if the audit needs the commands of a workload: they are evidence or a suspicion. A workload with an owner
+/// is audited through that owner.
+pub(crate) fn runs_for_audit(object: &Object) -> bool {
+    let is_found = |read: Reading| {
+        read.ok()
+            .flatten()
+            .is_some_and(|it| it.faults.iter().any(strikes))
+    };
+    object.controller().is_none()
+        && is_workload(object)
+        && (is_found(raw::read_program(object, Surroundings::NONE))
+            || is_found(raw::read_suspicion(object, Surroundings::NONE)))
+}
+
+/// Returns true if the audit needs the volumes of a CronJob: it mounts a PVC for writing.
+pub(crate) fn mounts_for_audit(object: &Object) -> bool {
+    let read = || raw::read_program(object, Surroundings::NONE);
+    object.is("batch", "CronJob") && read().is_ok_and(|it| it.is_some())
+}
+
 /// Whether an object runs programs to their end, and answers for them itself: a Job, or a pod that nothing else makes.
 #[must_use]
 pub fn runs_once(object: &Object) -> bool {

@@ -195,7 +195,7 @@ fn is_at_rest(object: &Object) -> bool {
 }
 
 /// What an object does, as far as it tells by itself, without what is only said of it.
-fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
+pub(super) fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
     let read = super::read(object, Surroundings::NONE)?;
     Ok(read.map(|it| Experiment {
         notes: Vec::new(),

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::index::Index;
+use super::jobs::{chaos_cron_jobs, jobs};
 use super::kinds;
 use super::pod::Facts;
 use super::select::labelled;
@@ -36,6 +37,7 @@ pub(super) fn inventory(world: &World<'_>, around: Arc<Surroundings>) -> Invento
         network_policies: network_policies(world),
         scalable: scaled::scalable(world),
         jobs: jobs(world),
+        chaos_cron_jobs: chaos_cron_jobs(world),
         on_node_network: on_node_network(&pods),
         surroundings: around,
         ..Placed::default()
@@ -136,15 +138,6 @@ fn namespaces(world: &World<'_>, pods: &[Pod]) -> BTreeMap<Text, Arc<Namespace>>
         }
     }
     namespaces
-}
-
-fn jobs(world: &World<'_>) -> BTreeMap<Text, BTreeSet<Text>> {
-    let mut found = BTreeMap::<Text, BTreeSet<Text>>::new();
-    for job in world.workloads(kinds::JOB) {
-        let place = job.namespace.clone();
-        found.entry(place).or_default().insert(job.name.clone());
-    }
-    found
 }
 
 fn on_node_network(pods: &[Pod]) -> BTreeSet<Text> {

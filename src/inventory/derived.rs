@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use super::active::{Actives, History};
 use super::{Active, Excerpts, Inventory, Live, Pod, PodId};
-use crate::object::Object;
+use crate::fault::NetworkPolicy;
+use crate::object::{Object, place};
 
 impl Inventory {
     /// The same inventory where some kinds cannot be listed: why nothing can be bounded, and why no
@@ -28,6 +29,38 @@ impl Inventory {
     pub fn made_of(mut self, excerpts: Option<Arc<Excerpts>>) -> Self {
         self.excerpts = excerpts;
         self
+    }
+
+    /// Returns the inventory with the RBAC objects and NetworkPolicies of one input, which are applied together. With
+    /// `is_source`, the inventory was built from that input, whose policies are not in force yet.
+    #[must_use]
+    pub(crate) fn with_input(mut self, input: &[&Object], is_source: bool) -> Self {
+        let placed = Arc::make_mut(&mut self.placed);
+        let rbac = input
+            .iter()
+            .filter(|it| it.reference().group == "rbac.authorization.k8s.io");
+        placed.surroundings = Arc::new(placed.surroundings.with(rbac.copied()));
+        if is_source {
+            placed.network_policies.clear();
+        }
+        let policies = input
+            .iter()
+            .filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
+        for policy in policies.filter_map(|it| NetworkPolicy::read(it).ok()) {
+            let namespace = place(&policy.namespace).to_owned();
+            placed
+                .pending_policies
+                .entry(namespace)
+                .or_default()
+                .push(policy);
+        }
+        self
+    }
+
+    /// Returns the NetworkPolicies of a namespace that are applied together with the object being judged.
+    pub(crate) fn pending_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
+        let found = self.placed.pending_policies.get(namespace);
+        found.map_or(&[], Vec::as_slice)
     }
 
     /// The same inventory with these experiments live in it.

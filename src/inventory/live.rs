@@ -231,7 +231,7 @@ fn at_work(
     counts.then_some(experiment)
 }
 
-fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
+pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
     let selected = |target: &Target| inventory.select(&target.selection, View::Later).pods;
     let pods = match &fault.aim {
         Aim::Pods(target) | Aim::Each { target, .. } => selected(target),
@@ -364,7 +364,7 @@ fn is_passive(object: &Object, inventory: &Inventory) -> bool {
 
 /// Whether the object's own word is that it is over. An engine's is not taken for it: whoever may
 /// change engines may write their status.
-fn is_finished(object: &Object) -> bool {
+pub(super) fn is_finished(object: &Object) -> bool {
     let phase = text(object, "/status/phase");
     if object.is(CHAOSBLADE, "ChaosBlade") {
         return phase == Some("Error") && hits_nobody(object);

@@ -25,6 +25,7 @@ mod budget;
 mod workload;
 mod empty;
 mod scaled;
+mod jobs;
 mod group;
 mod database;
 
@@ -32,6 +33,7 @@ mod database;
 mod live;
 mod active;
 mod written;
+mod audited;
 
 // How it is built, and how others are made of it.
 mod build;
@@ -40,6 +42,7 @@ mod derived;
 
 // What it is asked.
 mod select;
+mod data_claim;
 mod sets;
 mod traffic;
 
@@ -48,6 +51,7 @@ mod excerpt;
 mod excerpts;
 
 pub use active::{Active, Past};
+pub(crate) use audited::is_audited;
 pub use budget::Budget;
 pub use cluster::Cluster;
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
@@ -132,6 +136,10 @@ struct Placed {
     budgets_untold: Option<String>,
     services: Vec<Service>,
     network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
+    /// NetworkPolicies that are applied together with the object being judged, by namespace.
+    pending_policies: BTreeMap<String, Vec<NetworkPolicy>>,
+    /// Namespace and name of the CronJobs that are labelled as chaos.
+    chaos_cron_jobs: BTreeSet<(String, String)>,
     scalable: Vec<Scalable>,
     /// The names of Jobs, by namespace.
     jobs: BTreeMap<Text, BTreeSet<Text>>,
@@ -185,13 +193,6 @@ impl Inventory {
     pub fn is_live(&self, object: &ObjectRef) -> bool {
         let mut active = self.active().iter();
         active.any(|it| it.experiment.object == *object)
-    }
-
-    /// Whether there is a Job of this name.
-    #[must_use]
-    pub fn has_job(&self, namespace: &str, name: &str) -> bool {
-        let jobs = self.placed.jobs.get(namespace);
-        jobs.is_some_and(|jobs| jobs.contains(name))
     }
 
     /// Whether a chaos object that was admitted is not seen yet, although one of its name is: that is another one, or

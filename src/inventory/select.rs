@@ -256,7 +256,10 @@ impl<'s> Search<'s> {
                 .iter()
                 .any(|labels| labels.matches(&pod.labels))
             && annotated(query, pod)
-            && query.owner.as_ref().is_none_or(|owner| owns(owner, pod))
+            && query
+                .owner
+                .as_ref()
+                .is_none_or(|owner| self.is_owned(owner, pod))
             && self.scaled.as_ref().is_none_or(|it| it.concerns(pod))
             && !is_left_out(query, pod)
             && !query.not_of.iter().any(|object| is_of(object, pod))
@@ -266,12 +269,31 @@ impl<'s> Search<'s> {
                 .is_some_and(|taint| puts_up(pod, taint))
             && query.fields.iter().all(|field| self.holds(field, pod))
             && (self.later || phase_fits(&query.phases, pod))
-            && mounts(query, pod)
+            && self.mounts(pod)
             && self.on_node(pod)
             && self
                 .reach
                 .as_ref()
                 .is_none_or(|reach| reach.covers(id, pod))
+    }
+
+    fn mounts(&self, pod: &Pod) -> bool {
+        let holds = |claim: &String| self.inventory.holds_data(pod, claim);
+        self.query
+            .claims
+            .as_ref()
+            .is_none_or(|claims| claims.iter().any(holds))
+    }
+
+    fn is_owned(&self, query: &OwnerQuery, pod: &Pod) -> bool {
+        let Some((kind, api_group)) = query.kind.split_once('.') else {
+            return owns(query, pod);
+        };
+        let group = self.inventory.group(pod.group);
+        let is_named = |names: &Vec<String>| names.iter().any(|name| group.name == *name);
+        group.api_group == api_group
+            && group.kind.eq_ignore_ascii_case(kind)
+            && query.names.as_ref().is_none_or(is_named)
     }
 
     fn holds(&self, (field, value): &(PodField, String), pod: &Pod) -> bool {
@@ -291,11 +313,6 @@ impl<'s> Search<'s> {
 fn annotated(query: &PodQuery, pod: &Pod) -> bool {
     let mut asked = query.annotations.requirements.iter();
     asked.all(|it| is_dropped(&it.key) || it.matches(&pod.annotations))
-}
-
-fn mounts(query: &PodQuery, pod: &Pod) -> bool {
-    let claims = query.claims.as_ref();
-    claims.is_none_or(|claims| claims.iter().any(|claim| pod.mounts(claim)))
 }
 
 fn owns(query: &OwnerQuery, pod: &Pod) -> bool {

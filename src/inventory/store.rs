@@ -226,7 +226,9 @@ pub(super) fn is_read_whole(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
     if is_in_facts(object) {
-        return fault::may_be_live(object) || database::is_trace(object);
+        return fault::may_be_live(object)
+            || database::is_trace(object)
+            || fault::runs_for_audit(object);
     }
     let around = fault::Surroundings::keeps(object);
     fault::is_read(kind) || (!around && kinds::ROWS.iter().any(|row| kind == row.kind))
@@ -234,22 +236,55 @@ pub(super) fn is_read_whole(object: &Object) -> bool {
 
 /// What no reader looks at, and is long: where it is, and what.
 const DROPPED: &[(&str, &str)] = &[("/metadata", "managedFields")];
-/// The same, of what is no chaos: what is run by Jobs, which may hold credentials.
-const OF_JOBS: &[(kinds::Kind, &str, &str)] = &[
-    (kinds::CRON_JOB, "/spec/jobTemplate/spec/template", "spec"),
-    (kinds::JOB, "/spec/template", "spec"),
-];
+/// Removes from a workload that is not chaos what may hold credentials, as far as the audit does not need it.
+fn redact(object: &Object, value: &mut Value) {
+    let path = match object.reference().kind.as_str() {
+        "CronJob" => "/spec/jobTemplate/spec/template",
+        "Pod" => "",
+        _ => "/spec/template",
+    };
+    let Some(Value::Object(template)) = value.pointer_mut(path) else {
+        return;
+    };
+    let needs_commands = fault::runs_for_audit(object);
+    if !needs_commands && !fault::mounts_for_audit(object) {
+        if object.reference().group == "batch" {
+            template.remove("spec");
+        }
+        return;
+    }
+    for list in ["containers", "initContainers"] {
+        let containers = template
+            .get_mut("spec")
+            .and_then(|it| it.get_mut(list)?.as_array_mut());
+        for container in containers
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_object_mut)
+        {
+            let variables = container.get_mut("env").and_then(Value::as_array_mut);
+            for variable in variables
+                .into_iter()
+                .flatten()
+                .filter_map(Value::as_object_mut)
+            {
+                variable.remove("value");
+            }
+            container
+                .retain(|key, _| needs_commands || !["args", "command"].contains(&key.as_str()));
+        }
+    }
+}
 
 /// An object without what no reader looks at.
 pub(super) fn trimmed(object: &Object) -> Object {
     let mut value = object.value().clone();
-    let own = OF_JOBS
-        .iter()
-        .filter(|(kind, ..)| object.is(kind.group(), kind.name()) && !fault::may_be_live(object));
-    let own = own.map(|(_, parent, key)| (*parent, *key));
-    for (parent, key) in DROPPED.iter().copied().chain(own) {
+    if fault::is_workload(object) && !fault::may_be_live(object) {
+        redact(object, &mut value);
+    }
+    for (parent, key) in DROPPED {
         if let Some(Value::Object(parent)) = value.pointer_mut(parent) {
-            parent.remove(key);
+            parent.remove(*key);
         }
     }
     if let Some(Value::Object(annotations)) = value.pointer_mut("/metadata/annotations") {

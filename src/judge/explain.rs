@@ -10,7 +10,7 @@ use crate::fault::{
     self, Aim, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note, Target,
 };
 use crate::inventory::Inventory;
-use crate::policy::{self, Case, Enforcement, Violation};
+use crate::policy::{self, Enforcement, Violation};
 use crate::request::User;
 
 /// What is said where no policy protects anything.
@@ -262,13 +262,7 @@ fn keeps_out_its_runs(
     if !is_known || verdict.decision == Decision::Deny {
         return None;
     }
-    let case = Case {
-        request: court.request,
-        experiment: &assessment.experiment,
-        blast: &assessment.blast,
-        inventory: court.inventory,
-        now: court.now,
-    };
+    let case = court.case(&assessment.experiment, &assessment.blast);
     let user = User::named(account);
     let (place, name) = user.as_service_account()?;
     let user = User::service_account(place, name);
@@ -278,7 +272,7 @@ fn keeps_out_its_runs(
     ))
 }
 
-fn summary(violation: &Violation) -> String {
+pub(super) fn summary(violation: &Violation) -> String {
     format!(
         "{} by {}: {}",
         violation.word(),

@@ -1,11 +1,15 @@
 //! The whole product as one pure function: a request held against the cluster and the policies.
 
+pub(crate) mod controller;
+mod existing;
 mod explain;
 mod occasion;
 mod reading;
+mod records;
 mod refusal;
 mod standing;
 mod suggest;
+mod undeclared;
 mod verdict;
 
 pub(crate) use explain::NOBODY;
@@ -20,10 +24,10 @@ use std::borrow::Cow;
 use jiff::Timestamp;
 
 use crate::blast::{self, BlastRadius};
-use crate::fault::{self, Experiment, Unreadable};
+use crate::fault::{self, Experiment, Recognition, Unreadable};
 use crate::inventory::Inventory;
 use crate::object::{Object, ObjectRef};
-use crate::policy::{self, Case, PolicySet, Reason, Violation};
+use crate::policy::{self, Case, Enforcement, PolicySet, Reason, Violation};
 use crate::request::Request;
 use refusal::{broken, rule, unlisted};
 
@@ -35,40 +39,23 @@ pub fn judge(
     request: &Request,
     now: Timestamp,
 ) -> Verdict {
+    let is_unchecked = policies.trust().recognition == Recognition::Unchecked
+        && !fault::is_system_account(&request.user);
+    let recognition = is_unchecked.then(|| controller::recognize_by_rbac(request, inventory));
+    let recognized = recognition
+        .flatten()
+        .map(|it| policies.with_recognition(it));
     let court = Court {
         inventory,
-        policies,
+        policies: recognized.as_ref().unwrap_or(policies),
         request,
         now,
     };
-    let occasion = occasion(request, policies.accounts());
-    // A policy is held against nothing but itself: it can be mended at any time.
-    let blind = matches!(occasion, Occasion::Pass(_) | Occasion::Rule(_));
-    if let (Some(why), false) = (inventory.unavailable(), blind) {
-        if reading::harms_nobody(court, &occasion) {
-            return Verdict::passed(request, "it harms nobody, whatever there is in the cluster");
-        }
-        return court.refuse(Reason::InventoryUnavailable, &unlisted(why));
+    let mut verdict = court.verdict();
+    if verdict.decision == Decision::Deny {
+        verdict.warnings.extend(court.controller_hint());
     }
-    match occasion {
-        Occasion::Pass(why) => Verdict::passed(request, why),
-        Occasion::Rule(object) => rule(request, object),
-        Occasion::Forged(problem) => court.refuse(Reason::ForgedStatus, &problem),
-        Occasion::Change { old, new } => court.hear(fault::read_change(old, new), new),
-        Occasion::Removal(object) => court.hear(fault::read_removal(object, request.grace), object),
-        Occasion::Injection(object) if is_part_of_a_job(inventory, request, object) => {
-            Verdict::passed(request, "it is made of a Job, which was judged")
-        }
-        Occasion::Injection(object) => {
-            let reading = reading::read(court, object);
-            let beside = beside(court, object);
-            let court = Court {
-                inventory: &beside,
-                ..court
-            };
-            court.hear(reading, object)
-        }
-    }
+    verdict
 }
 
 /// Whether it is a pod of a Job that is there. That was judged as a whole, with its deadline and under its own name,
@@ -152,9 +139,79 @@ impl Court<'_> {
 
     /// Whether a controller asks, or nobody does, as where files are judged.
     fn is_by_controller(self) -> bool {
-        let (user, accounts) = (&self.request.user, self.policies.accounts());
-        let known = fault::is_system_account(user) || accounts.is_operator(user);
-        known || user.name.is_empty() || accounts.is_tool(user)
+        let (user, trust) = (&self.request.user, self.policies.trust());
+        let known = fault::is_system_account(user) || trust.is_operator(user);
+        known || user.name.is_empty() || trust.is_tool(user)
+    }
+
+    fn verdict(self) -> Verdict {
+        let (request, inventory, trust) = (self.request, self.inventory, self.policies.trust());
+        let occasion = occasion::classify(request, trust);
+        let is_looping = trust.recognition == Recognition::Looping;
+        match (occasion, inventory.unavailable()) {
+            (Occasion::Pass(why), _) => Verdict::passed(request, why),
+            // A policy is validated by itself, so it can be fixed at any time.
+            (Occasion::Rule(object), _) => rule(request, object),
+            (Occasion::Forged(_), _) if is_looping && self.only_saves_records() => Verdict::passed(
+                request,
+                "it only saves records, and another denial would inject again",
+            ),
+            (occasion, Some(_)) if reading::lacks_evidence(self, &occasion) => Verdict::passed(
+                request,
+                "it is not declared as chaos, and there is no evidence without an inventory",
+            ),
+            (_, Some(why)) => self.refuse(Reason::InventoryUnavailable, &unlisted(why)),
+            (Occasion::Forged(problem), None) => self.refuse(Reason::ForgedStatus, &problem),
+            (Occasion::Change { .. } | Occasion::Removal(_), None)
+                if controller::is_by_live_engine(request, inventory) =>
+            {
+                Verdict::passed(
+                    request,
+                    "it is the fault of a ChaosEngine, which was judged",
+                )
+            }
+            (Occasion::Change { old, new }, None) => self.hear(fault::read_change(old, new), new),
+            (Occasion::Removal(object), None) => {
+                self.hear(fault::read_removal(object, request.grace), object)
+            }
+            (Occasion::Injection(object), None) if is_part_of_a_job(inventory, request, object) => {
+                Verdict::passed(request, "it is made of a Job, which was judged")
+            }
+            (Occasion::Injection(object), None) => self.injection(object),
+        }
+    }
+
+    fn injection(self, object: &Object) -> Verdict {
+        let object = &*reading::with_inherited_label(object, self.inventory);
+        let reading = reading::read(self, object);
+        let is_undeclared = reading
+            .as_ref()
+            .is_ok_and(|it| it.as_ref().is_none_or(|it| !it.declared));
+        let beside = beside(self, object);
+        let court = Court {
+            inventory: &beside,
+            ..self
+        };
+        let mut verdict = court.hear(reading, object);
+        if is_undeclared {
+            court.add_suspicion(&mut verdict, object);
+        }
+        verdict
+    }
+
+    /// Names the setting to use if a denied request looks like a controller's own.
+    fn controller_hint(self) -> Option<String> {
+        let (user, new) = (&self.request.user, self.request.object.as_ref()?);
+        user.as_service_account()
+            .filter(|_| fault::is_of_a_tool(new) && !self.is_by_tool())?;
+        let old = self.request.old_object.as_ref();
+        let writes_status = old.is_some_and(|old| old.at(&["status"]) != new.at(&["status"]));
+        (writes_status || fault::is_internal(new)).then(|| {
+            format!(
+                "if {} is a chaos tool's controller, add it to the setting accounts.tools",
+                user.name
+            )
+        })
     }
 
     fn hear(self, reading: Result<Option<Experiment>, Unreadable>, object: &Object) -> Verdict {
@@ -176,9 +233,21 @@ impl Court<'_> {
         if experiment.faults.is_empty() && !experiment.declared {
             return self.noted(&experiment);
         }
-        let (blast, violations) = self.violations(&experiment);
-        if !experiment.declared && !self.reaches_a_database(&blast) {
+        let experiment = if experiment.declared {
+            Some(experiment)
+        } else {
+            undeclared::evidence(experiment, self.inventory)
+        };
+        let Some(experiment) = experiment else {
             return Verdict::passed(self.request, "it reaches no database");
+        };
+        let (blast, mut violations) = self.violations(&experiment);
+        let read = |old: &Object| reading::read(self, old).ok().flatten();
+        let existing = self.continues_existing(&experiment, object, read);
+        let mut is_spared = false;
+        for violation in violations.iter_mut().filter(|_| existing.is_some()) {
+            is_spared |= violation.enforcement == Enforcement::Deny;
+            violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
         let mut verdict = Verdict::of(self.request, violations);
         if verdict.decision == Decision::Deny {
@@ -187,7 +256,11 @@ impl Court<'_> {
         verdict.headline = explain::headline(&experiment, &blast, self.inventory);
         let assessment = Assessment { experiment, blast };
         verdict.warnings = explain::warnings(&assessment, &verdict, self);
-        verdict.assessment = Some(Box::new(assessment));
+        verdict
+            .warnings
+            .extend(existing.filter(|_| is_spared).map(str::to_owned));
+        // Without an assessment nothing is reserved, so the request does not depend on the ledger either.
+        verdict.assessment = existing.is_none().then(|| Box::new(assessment));
         verdict
     }
 
@@ -200,28 +273,29 @@ impl Court<'_> {
         }
     }
 
-    /// Whether it may hit a member of a database, or nobody can tell. What may be hit later, because
-    /// nothing is now, is asked of chaos alone.
-    fn reaches_a_database(self, blast: &BlastRadius) -> bool {
-        let mut hit = blast.impacts.iter().map(|impact| impact.group);
-        // What is not known of other chaos in the cluster says nothing of this.
-        let untold = blast.unknown.iter().any(|unknown| unknown.fault.is_some());
-        untold || hit.any(|id| self.inventory.group(id).database.is_some())
-    }
-
     /// Measures an experiment and lists everything it does not keep.
     fn violations(self, experiment: &Experiment) -> (BlastRadius, Vec<Violation>) {
         let blast = blast::measure(experiment, self.inventory);
-        let case = Case {
-            request: self.request,
-            experiment,
-            blast: &blast,
-            inventory: self.inventory,
-            now: self.now,
-        };
+        let case = self.case(experiment, &blast);
         let mut violations = broken(self.policies);
         violations.extend(self.refusals(experiment));
-        violations.extend(policy::evaluate(self.policies, &case));
+        violations.extend(if experiment.declared {
+            policy::evaluate(self.policies, &case)
+        } else {
+            policy::evaluate_evidence(self.policies, &case)
+        });
         (blast, violations)
+    }
+}
+
+impl<'a> Court<'a> {
+    fn case(self, experiment: &'a Experiment, blast: &'a BlastRadius) -> Case<'a> {
+        Case {
+            request: self.request,
+            experiment,
+            blast,
+            inventory: self.inventory,
+            now: self.now,
+        }
     }
 }

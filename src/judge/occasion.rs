@@ -4,7 +4,7 @@
 //! their controllers' own: finalizers, records, phases. Refusing one of those makes a tool inject
 //! again, or never recover. They pass before anything is looked up, and deletions always do.
 
-use crate::fault::{self, Accounts, Unreadable};
+use crate::fault::{self, Accounts, Recognition, Trust, Unreadable};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, Request, User};
@@ -34,21 +34,32 @@ pub enum Occasion<'a> {
 /// What `request` amounts to, where these accounts are known.
 #[must_use]
 pub fn occasion<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
+    let recognition = Recognition::Unchecked;
+    classify(
+        request,
+        Trust {
+            accounts,
+            recognition,
+        },
+    )
+}
+
+pub(super) fn classify<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     match request.operation {
-        Operation::Create => creation(request, accounts),
-        Operation::Update => update(request, accounts),
-        Operation::Delete => removal(request, accounts),
+        Operation::Create => creation(request, trust),
+        Operation::Update => update(request, trust),
+        Operation::Delete => removal(request, trust),
         Operation::Connect => Occasion::Pass("a connection"),
     }
 }
 
-fn creation<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
+fn creation<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     let Some(object) = &request.object else {
         return Occasion::Pass("no object");
     };
     if request.subresource == "eviction" {
         // Budgets are asked about it too, but know of no primary.
-        return taken_away(request, object, accounts);
+        return taken_away(request, object, trust);
     }
     if !request.subresource.is_empty() {
         return Occasion::Pass("a subresource");
@@ -56,10 +67,10 @@ fn creation<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
     if is_rule(object) {
         return Occasion::Rule(object);
     }
-    if fault::is_internal(object) && keeps_books(&request.user, object, accounts) {
+    if fault::is_internal(object) && trust.is_controller(&request.user, &object.reference().group) {
         return Occasion::Pass(BOOKKEEPING);
     }
-    if is_own_work(request, object, accounts) {
+    if is_own_work(request, object, trust) {
         return Occasion::Pass(OWN_WORK);
     }
     match fault::forged_status(object) {
@@ -68,14 +79,14 @@ fn creation<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
     }
 }
 
-fn update<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
+fn update<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     let (Some(new), Some(old)) = (&request.object, &request.old_object) else {
         return Occasion::Pass("no object");
     };
     if !request.subresource.is_empty() {
         return Occasion::Pass("a subresource");
     }
-    if is_upkeep(&request.user, (old, new), accounts) {
+    if is_upkeep(&request.user, (old, new), trust) {
         return Occasion::Pass(BOOKKEEPING);
     }
     // A finalizer may hold it for long, and what it says takes effect meanwhile.
@@ -95,7 +106,7 @@ fn update<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
             "it stops an experiment"
         });
     }
-    if is_own_work(request, new, accounts) {
+    if is_own_work(request, new, trust) {
         return Occasion::Pass(OWN_WORK);
     }
     let by_change = fault::acts_by_change(new);
@@ -119,14 +130,11 @@ const BOOKKEEPING: &str = "the tool's own bookkeeping";
 
 /// Whether a tool's controller writes what it has to. Whatever else its account changes is judged as if anybody had: pods
 /// that people make may run as it.
-fn is_upkeep(user: &User, (old, new): (&Object, &Object), accounts: &Accounts) -> bool {
-    accounts.is_tool(user) && fault::carries_out(old, new)
-        || keeps_books(user, new, accounts) && fault::is_bookkeeping(old, new)
-}
-
-/// Whether the controller of the tool asks that an object is of.
-fn keeps_books(user: &User, object: &Object, accounts: &Accounts) -> bool {
-    accounts.keeps_books(user, &object.reference().group)
+fn is_upkeep(user: &User, (old, new): (&Object, &Object), trust: Trust<'_>) -> bool {
+    let group = &new.reference().group;
+    trust.is_tool(user) && fault::carries_out(old, new)
+        || trust.is_named_controller(user, group) && fault::is_bookkeeping(old, new)
+        || trust.is_controller(user, group) && fault::is_controller_update(old, new)
 }
 
 /// Whether the object is one of our own, by which others are judged.
@@ -134,7 +142,7 @@ fn is_rule(object: &Object) -> bool {
     object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION)
 }
 
-fn removal<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
+fn removal<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     let Some(object) = &request.old_object else {
         return Occasion::Pass("a deletion");
     };
@@ -147,16 +155,16 @@ fn removal<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
     if object.is_leaving() {
         return Occasion::Pass("it is being deleted");
     }
-    taken_away(request, object, accounts)
+    taken_away(request, object, trust)
 }
 
 /// A pod deleted, or evicted: whoever keeps the cluster or a database in order may do it.
-fn taken_away<'a>(request: &Request, object: &'a Object, accounts: &Accounts) -> Occasion<'a> {
+fn taken_away<'a>(request: &Request, object: &'a Object, trust: Trust<'_>) -> Occasion<'a> {
     let user = &request.user;
-    if fault::is_system_account(user) || accounts.is_tool(user) {
+    if fault::is_system_account(user) || trust.is_tool(user) {
         return Occasion::Pass("the cluster's own housekeeping");
     }
-    if accounts.is_operator(user) {
+    if trust.is_operator(user) {
         return Occasion::Pass(OWN_WORK);
     }
     Occasion::Removal(object)
@@ -165,8 +173,8 @@ fn taken_away<'a>(request: &Request, object: &'a Object, accounts: &Accounts) ->
 const OWN_WORK: &str = "a database operator's own work";
 
 /// Whether the operator of a database writes what it runs its database with.
-fn is_own_work(request: &Request, object: &Object, accounts: &Accounts) -> bool {
-    accounts.is_operator(&request.user) && fault::is_workload(object)
+fn is_own_work(request: &Request, object: &Object, trust: Trust<'_>) -> bool {
+    trust.is_operator(&request.user) && fault::is_workload(object)
 }
 
 fn differs(old: &Object, new: &Object, key: &str) -> bool {

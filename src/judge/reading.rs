@@ -1,8 +1,12 @@
 //! What an object does, as far as its author is believed. Anybody may write down an owner, or a workflow of which
 //! something is a step; their controllers write the truth.
 
-use super::{Court, Occasion};
-use crate::fault::{self, Action, Experiment, Fault, Lifetime, Note, Surroundings, Unreadable};
+use std::borrow::Cow;
+
+use serde_json::json;
+
+use super::{Court, Occasion, undeclared};
+use crate::fault::{self, Action, Experiment, Lifetime, Note, Surroundings, Unreadable};
 use crate::inventory::Inventory;
 use crate::object::Object;
 
@@ -30,25 +34,42 @@ pub(super) fn read(court: Court<'_>, object: &Object) -> Result<Option<Experimen
     Ok(Some(experiment))
 }
 
-/// Whether a request harms nobody, whatever there is in the cluster. Pods have to start, and applications to be rolled
-/// out, whether that is in sight or not.
-pub(super) fn harms_nobody(court: Court<'_>, occasion: &Occasion<'_>) -> bool {
-    let read = match occasion {
-        Occasion::Injection(object) if fault::is_workload(object) => {
-            labelled(court, object, &Surroundings::worst())
+/// Returns true if a request is not declared chaos, and what is left of an unavailable inventory shows no evidence.
+pub(super) fn lacks_evidence(court: Court<'_>, occasion: &Occasion<'_>) -> bool {
+    let (read, object) = match *occasion {
+        Occasion::Injection(object) if !fault::is_of_a_tool(object) => {
+            (labelled(court, object, &Surroundings::worst()), object)
         }
-        Occasion::Change { old, new } => fault::read_change(old, new),
-        Occasion::Injection(_)
-        | Occasion::Pass(_)
-        | Occasion::Rule(_)
-        | Occasion::Removal(_)
-        | Occasion::Forged(_) => return false,
+        Occasion::Change { old, new } => (fault::read_change(old, new), new),
+        Occasion::Removal(object) => (fault::read_removal(object, None), object),
+        Occasion::Injection(_) | Occasion::Pass(_) | Occasion::Rule(_) | Occasion::Forged(_) => {
+            return false;
+        }
     };
-    // Whose claims are mounted was asked when somebody wrote that of which the cluster itself makes this.
-    let by_cluster = fault::is_system_account(&court.request.user);
-    let mounts = |it: &Fault| by_cluster && !fault::strikes(it);
-    let harmless = |it: Experiment| !it.declared && it.faults.iter().all(mounts);
-    read.is_ok_and(|it| it.is_none_or(harmless))
+    let before = |old: &Object| labelled(court, old, &Surroundings::worst()).ok().flatten();
+    let is_ordinary = |it: Experiment| {
+        court.continues_existing(&it, object, before).is_some()
+            || !it.declared && undeclared::evidence(it, court.inventory).is_none()
+    };
+    read.is_ok_and(|it| it.is_none_or(is_ordinary))
+}
+
+/// Gives a Job the chaos label of its CronJob, which Kubernetes does not pass on.
+pub(super) fn with_inherited_label<'o>(
+    object: &'o Object,
+    inventory: &Inventory,
+) -> Cow<'o, Object> {
+    let namespace = &object.reference().namespace;
+    let is_of_chaos =
+        |(kind, name)| kind == "CronJob" && inventory.is_chaos_cron_job(namespace, name);
+    if !object.controller().is_some_and(is_of_chaos) || fault::is_labelled_as_chaos(object) {
+        return Cow::Borrowed(object);
+    }
+    let mut value = object.value().clone();
+    value["metadata"]["labels"] = json!({fault::PROGRAM_LABELS[0]: "inherited"});
+    Object::new(value).map_or(Cow::Borrowed(object), |it| {
+        Cow::Owned(it.in_namespace(namespace))
+    })
 }
 
 /// Reads an object with the engine of Litmus that its label names, which was judged with all that it makes; without it

@@ -14,7 +14,7 @@ use super::rules::Rules;
 use super::spec::limits::Limits;
 use super::spec::{BlastRadiusPolicySpec, EXEMPTION, GROUP, POLICY, VERSION};
 use super::windows::PolicyWindows;
-use crate::fault::Accounts;
+use crate::fault::{Accounts, Recognition, Trust};
 use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::request::Request;
 use crate::selector_text::{valid_key, valid_value};
@@ -36,6 +36,8 @@ pub struct Policy {
     pub name: String,
     /// How its violations count.
     pub enforcement: Enforcement,
+    /// Enforcement of `SuspectedChaos`.
+    pub(super) suspected_chaos: Enforcement,
     /// Whose pods.
     pub protects: Protected,
     /// What is permitted.
@@ -55,6 +57,7 @@ pub struct PolicySet {
     exemptions: Vec<Exemption>,
     broken: Vec<PolicyError>,
     accounts: Accounts,
+    recognition: Recognition,
     edition: u64,
     outdated: bool,
 }
@@ -170,6 +173,22 @@ impl PolicySet {
         Self { accounts, ..self }
     }
 
+    /// Returns these policies for one request, with what authorization says about its sender.
+    #[must_use]
+    pub fn with_recognition(&self, recognition: Recognition) -> Self {
+        Self {
+            recognition,
+            ..self.clone()
+        }
+    }
+
+    pub(crate) fn trust(&self) -> Trust<'_> {
+        Trust {
+            accounts: &self.accounts,
+            recognition: self.recognition,
+        }
+    }
+
     /// The same policies where nobody has seen for too long which there are: another one may have come, and deny what
     /// these permit.
     #[must_use]
@@ -197,7 +216,7 @@ impl PolicySet {
     #[must_use]
     pub fn is_by_tool(&self, request: &Request) -> bool {
         let group = &request.target.group;
-        self.accounts.keeps_books(&request.user, group)
+        self.trust().is_controller(&request.user, group)
     }
 
     /// A number of all that the policies and exemptions say, in whichever order they are listed: another one once any of
@@ -252,6 +271,7 @@ fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unrea
     let policy = Policy {
         name: object.reference().name.clone(),
         enforcement: spec.enforcement.into(),
+        suspected_chaos: spec.suspected_chaos.map_or(Enforcement::Audit, Into::into),
         protects: Protected::compile(&field.get("protects"), spec.protects.databases)?,
         limits: spec.limits,
         held: Vec::new(),

@@ -14,6 +14,7 @@ mod limits;
 pub mod rules;
 mod violation;
 mod remedy;
+mod undeclared;
 
 // What is asked before there is a case.
 mod shut;
@@ -28,6 +29,7 @@ pub use limits::limit_names;
 pub use protects::Protected;
 pub use shut::{Newcomer, Shut, may_shut, shut};
 pub use spec::crds::{crds, tidied};
+pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};
 
 use jiff::Timestamp;

@@ -100,6 +100,8 @@ reasons! {
     RuleNotKept,
     /// Whether a rule or condition of the policy holds cannot be told: its expression errs, or costs too much.
     RuleFailed,
+    /// The object does not declare itself as chaos, its effect cannot be determined, and its worst case violates the policy.
+    SuspectedChaos,
 }
 
 impl Reason {

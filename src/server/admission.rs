@@ -3,7 +3,6 @@
 use std::convert::Infallible;
 use std::sync::Arc;
 
-use axum::Router;
 use axum::body::Bytes;
 use axum::extract::rejection::BytesRejection;
 use axum::extract::{DefaultBodyLimit, FromRequestParts, State};
@@ -11,9 +10,11 @@ use axum::http::request::Parts;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::post;
+use axum::{Extension, Router};
 use tokio::time::Instant;
 
 use super::backup::{self, Injector};
+use super::controllers::Controllers;
 use super::denials::Denials;
 use super::front::Until;
 use super::ledger::{Admitted, Ledgers};
@@ -25,6 +26,7 @@ use super::traces::{self, Context};
 use super::uses::Uses;
 use super::view::Outlook;
 use super::{Clock, metrics, review, telemetry};
+use crate::backup::{Injection, Left, Why};
 use crate::judge::{Verdict, judge};
 use crate::request::Request;
 
@@ -69,13 +71,18 @@ impl Guard {
     }
 
     /// The verdict on a request, and what it was made of; where it permits one, what that may hit is reserved.
-    async fn verdict(&self, request: &Request, until: Instant) -> (Verdict, Basis) {
+    async fn verdict(
+        &self,
+        request: &Request,
+        controllers: Option<&Controllers>,
+        until: Instant,
+    ) -> (Verdict, Basis) {
         let (verdict, basis) = match self.of_others(request).await {
             Some((verdict, who)) => {
                 let (now, judged) = ((self.now)(), Err(who));
                 (verdict, Basis { now, judged })
             }
-            None => self.judged(request, until).await,
+            None => self.judged(request, controllers, until).await,
         };
         if let Some(uses) = &self.uses {
             uses.count(request, &verdict, basis.now);
@@ -98,11 +105,19 @@ impl Guard {
         Some((fenced, "it says that it is of a run"))
     }
 
-    async fn judged(&self, request: &Request, until: Instant) -> (Verdict, Basis) {
+    async fn judged(
+        &self,
+        request: &Request,
+        controllers: Option<&Controllers>,
+        until: Instant,
+    ) -> (Verdict, Basis) {
         let now = (self.now)();
-        let view = self.outlook.view(now);
+        let mut view = self.outlook.view(now);
         let began = Instant::now();
-        let verdict = judge(&view.inventory, &view.policies, request, now);
+        let verdict = match controllers {
+            Some(controllers) => controllers.judge(&mut view, request, now).await,
+            None => judge(&view.inventory, &view.policies, request, now),
+        };
         metrics().observe(Family::Decisions, &[], began.elapsed());
         let (verdict, others) = match &self.ledgers {
             None => (verdict, Vec::new()),
@@ -139,6 +154,14 @@ impl<S: Sync> FromRequestParts<S> for Asker {
     }
 }
 
+/// The recognizer that [`with_controllers`] adds. Without it, controllers are recognized as in `check`.
+type Recognizer = Option<Extension<Arc<Controllers>>>;
+
+/// Makes these routes recognize controllers with SubjectAccessReviews.
+pub(super) fn with_controllers(routes: Router, controllers: Controllers) -> Router {
+    routes.layer(Extension(Arc::new(controllers)))
+}
+
 /// What gives databases backups.
 pub struct Giver {
     /// What is known of the cluster.
@@ -158,6 +181,7 @@ pub fn giving(giver: Arc<Giver>) -> Router {
 async fn mutate(
     State(giver): State<Arc<Giver>>,
     Asker(asker): Asker,
+    controllers: Recognizer,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
@@ -165,7 +189,7 @@ async fn mutate(
         Err(rejection) => return refused(rejection.status(), &rejection.body_text()),
     };
     let problem = match read(&body) {
-        Ok((uid, request)) => return given(&giver, (asker, uid), &request).await,
+        Ok((uid, request)) => return given(&giver, controllers, (asker, uid), &request).await,
         Err(problem) => problem,
     };
     // A database that is not understood here may be one to its operator.
@@ -178,12 +202,25 @@ async fn mutate(
 
 async fn given(
     giver: &Giver,
+    controllers: Recognizer,
     (asker, uid): (Option<Context>, String),
     request: &Request,
 ) -> Response {
     let began = Instant::now();
     let beside = giver.outlook.beside();
-    let injection = giver.injector.injection(request, &beside).await;
+    let mut injection = giver.injector.injection(request, &beside).await;
+    if let Some(controllers) = controllers.filter(|_| injection.left.is_none())
+        && controllers.is_operator(request).await
+    {
+        let message = format!("{} is its operator", request.user.name);
+        injection = Injection {
+            left: Some(Left {
+                why: Why::Operator,
+                message,
+            }),
+            ..Injection::default()
+        };
+    }
     let took = began.elapsed();
     telemetry::injection(&uid, request, &injection, took);
     metrics::injection(request, &injection, took);
@@ -206,6 +243,7 @@ async fn validate(
     State(guard): State<Arc<Guard>>,
     Asker(asker): Asker,
     Until(until): Until,
+    controllers: Recognizer,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
@@ -215,7 +253,13 @@ async fn validate(
     match read(&body) {
         // It computes, for microseconds: handing it to a thread of its own would take longer.
         Ok((uid, request)) => {
-            let (verdict, basis) = answered(&guard, (asker, &uid), &request, until).await;
+            let began = Instant::now();
+            let controllers = controllers.as_ref().map(|it| &*it.0);
+            let (verdict, basis) = guard.verdict(&request, controllers, until).await;
+            let took = began.elapsed();
+            telemetry::verdict(&uid, &request, &verdict, took);
+            metrics::verdict(&request, &verdict, took);
+            traces::verdict((asker, &uid, &request), &verdict, took);
             let reply = reply(&review::answer(uid, &verdict));
             if let Some(recorder) = &guard.recorder {
                 recorder.record(body.into(), verdict, basis);
@@ -230,21 +274,6 @@ async fn validate(
             }
         }
     }
-}
-
-async fn answered(
-    guard: &Guard,
-    (asker, uid): (Option<Context>, &str),
-    request: &Request,
-    until: Instant,
-) -> (Verdict, Basis) {
-    let began = Instant::now();
-    let (verdict, basis) = guard.verdict(request, until).await;
-    let took = began.elapsed();
-    telemetry::verdict(uid, request, &verdict, took);
-    metrics::verdict(request, &verdict, took);
-    traces::verdict((asker, uid, request), &verdict, took);
-    (verdict, basis)
 }
 
 /// Reads a review of which no more came than is read.

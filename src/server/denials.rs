@@ -48,6 +48,8 @@ pub struct Denials(mpsc::Sender<Denied>);
 /// What was denied, and by which policies for which reasons.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Cause {
+    /// The `reason` and the `action` of the Event.
+    kind: [&'static str; 2],
     object: ObjectRef,
     reasons: Vec<(String, String)>,
 }
@@ -108,12 +110,27 @@ impl Denials {
         let said: Vec<&str> = said.collect();
         let denied = Denied {
             cause: Cause {
+                kind: ["ChaosDenied", "Denied"],
                 object: about(request),
                 reasons,
             },
             note: format!("denied for {}: {}", request.user.name, said.join("; ")),
             at,
         };
+        self.send(denied);
+    }
+
+    /// Emits the Event about an account that writes like a controller and is not recognized as one.
+    pub(super) fn unrecognized_controller(&self, request: &Request, note: String, at: Timestamp) {
+        let cause = Cause {
+            kind: ["ControllerNotRecognized", "Authorize"],
+            object: about(request),
+            reasons: Vec::new(),
+        };
+        self.send(Denied { cause, note, at });
+    }
+
+    fn send(&self, denied: Denied) {
         if self.0.try_send(denied).is_err() {
             tracing::debug!("a denial is not told as an Event: too many wait for that");
         }
@@ -236,7 +253,11 @@ async fn told(
 }
 
 fn event(instance: &str, cause: &Cause, known: &Known) -> Event {
-    let Cause { object, reasons } = cause;
+    let Cause {
+        kind: [reason, action],
+        object,
+        reasons,
+    } = cause;
     let mut hasher = DefaultHasher::new();
     (instance, cause, known.first.as_nanosecond()).hash(&mut hasher);
     let policy = reasons.first().map(|(policy, _)| ObjectReference {
@@ -261,8 +282,8 @@ fn event(instance: &str, cause: &Cause, known: &Known) -> Event {
         }),
         related: policy,
         type_: Some("Warning".to_owned()),
-        reason: Some("ChaosDenied".to_owned()),
-        action: Some("Denied".to_owned()),
+        reason: Some((*reason).to_owned()),
+        action: Some((*action).to_owned()),
         note: known.note.get(..end).map(str::to_owned),
         event_time: Some(MicroTime(known.first)),
         reporting_controller: Some("firebreak.dev/guard".to_owned()),

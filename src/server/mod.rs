@@ -25,6 +25,7 @@ pub mod status;
 pub mod uses;
 pub mod record;
 pub mod denials;
+mod controllers;
 pub mod admission;
 mod crowd;
 pub mod listener;

@@ -16,6 +16,7 @@ use super::certs::rotation::Terms;
 use super::certs::{Live, files, kept};
 use super::client;
 use super::config::{Certificates, Config, Drain};
+use super::controllers::Controllers;
 use super::denials::Denials;
 use super::front::{self, Front};
 use super::leader::{self, Candidate, Duty};
@@ -241,13 +242,14 @@ impl Server {
             now,
             tasks,
             measured,
-            client: _,
+            client,
         } = self.parts;
         let beside: JoinSet<()> = tasks.into_iter().collect();
         let giver = Arc::new(Giver {
             outlook: Arc::clone(&outlook),
             injector: self.injector,
         });
+        let controllers = Controllers::new(client, self.denials.clone());
         let guard = Arc::new(Guard {
             outlook,
             ledgers: Some(Ledgers::new(store)),
@@ -259,7 +261,7 @@ impl Server {
         });
         let front = Arc::new(Front::new(self.names, phases.clone()));
         let routes = admission::router(guard).merge(admission::giving(giver));
-        let routes = front::before(front, routes);
+        let routes = front::before(front, admission::with_controllers(routes, controllers));
         let asked = ops::router(Arc::new(Ops {
             measured: measures(measured, Arc::clone(&self.live)),
             missing: missing(self.live, unready, now),

@@ -678,6 +678,26 @@ tests:
               summary: 'a has not seen the cluster for 3m 20s'
               description: 'This replica denies all chaos that it is asked about, because it cannot tell what would be hit.'
               runbook_url: 'docs/runbook/FirebreakOutOfSight.md'
+  - name: a controller is not recognized
+    interval: 1m
+    input_series:
+      - series: 'firebreak_unrecognized_controller_timestamp_seconds{instance="a", account="system:serviceaccount:tools:split", cause="RepeatedDenials"}'
+        values: '60x60'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: FirebreakControllerNotRecognized
+        exp_alerts:
+          - exp_labels:
+              account: 'system:serviceaccount:tools:split'
+              cause: 'RepeatedDenials'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'system:serviceaccount:tools:split is not recognized as a controller (RepeatedDenials)'
+              description: 'If it is the controller of a chaos tool, add it to the setting accounts.tools. Until then only its updates that save records are admitted.'
+              runbook_url: 'docs/runbook/FirebreakControllerNotRecognized.md'
+      - eval_time: 20m
+        alertname: FirebreakControllerNotRecognized
+        exp_alerts: []
   - name: alerts of a database are kept back while something is at work on it
     interval: 1m
     input_series:

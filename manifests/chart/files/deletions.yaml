@@ -22,10 +22,6 @@ webhooks:
   matchConditions:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
-  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
-    name: not-a-database-operator
-  - expression: "!(request.userInfo.username in ['system:serviceaccount:chaos-mesh:chaos-controller-manager', 'system:serviceaccount:chaosblade:chaosblade', 'system:serviceaccount:kube-system:chaosblade', 'system:serviceaccount:litmus:litmus', 'system:serviceaccount:litmus:litmus-admin', 'system:serviceaccount:litmus:scheduler', 'system:serviceaccount:argo:argo'])"
-    name: not-a-chaos-tool
   - expression: "!has(oldObject.metadata.deletionTimestamp)"
     name: not-being-deleted
   matchPolicy: Equivalent
@@ -54,10 +50,6 @@ webhooks:
   matchConditions:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
-  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
-    name: not-a-database-operator
-  - expression: "!(request.userInfo.username in ['system:serviceaccount:chaos-mesh:chaos-controller-manager', 'system:serviceaccount:chaosblade:chaosblade', 'system:serviceaccount:kube-system:chaosblade', 'system:serviceaccount:litmus:litmus', 'system:serviceaccount:litmus:litmus-admin', 'system:serviceaccount:litmus:scheduler', 'system:serviceaccount:argo:argo'])"
-    name: not-a-chaos-tool
   matchPolicy: Equivalent
   name: evict.pod.firebreak.dev
   rules:

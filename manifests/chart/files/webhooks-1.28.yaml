@@ -23,26 +23,6 @@ webhooks:
   name: create.chaos.firebreak.dev
   rules:
   - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - cronworkflows
-    - workflows
-    - workflowtemplates
-    scope: Namespaced
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - clusterworkflowtemplates
-    scope: Cluster
-  - apiGroups:
     - chaos-mesh.org
     apiVersions:
     - "*"
@@ -116,26 +96,6 @@ webhooks:
   name: update.chaos.firebreak.dev
   rules:
   - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - UPDATE
-    resources:
-    - cronworkflows
-    - workflows
-    - workflowtemplates
-    scope: Namespaced
-  - apiGroups:
-    - argoproj.io
-    apiVersions:
-    - "*"
-    operations:
-    - UPDATE
-    resources:
-    - clusterworkflowtemplates
-    scope: Cluster
-  - apiGroups:
     - chaos-mesh.org
     apiVersions:
     - "*"
@@ -206,11 +166,185 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchPolicy: Equivalent
+  name: chaos-experiment.declare.workflow.firebreak.dev
+  objectSelector:
+    matchExpressions:
+    - key: chaos-experiment
+      operator: Exists
+    - key: chaos-experiment
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Fail
+  matchPolicy: Equivalent
+  name: chaos-type.declare.workflow.firebreak.dev
+  objectSelector:
+    matchExpressions:
+    - key: chaos-type
+      operator: Exists
+    - key: chaos-type
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: create.workflow.firebreak.dev
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: update.workflow.firebreak.dev
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cronworkflows
+    - workflows
+    - workflowtemplates
+    scope: Namespaced
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusterworkflowtemplates
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Fail
+  matchPolicy: Equivalent
   name: chaos-experiment.declare.network.firebreak.dev
   objectSelector:
     matchExpressions:
     - key: chaos-experiment
       operator: Exists
+    - key: chaos-experiment
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
   rules:
   - apiGroups:
     - cilium.io
@@ -312,6 +446,16 @@ webhooks:
     matchExpressions:
     - key: chaos-type
       operator: Exists
+    - key: chaos-type
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
   rules:
   - apiGroups:
     - cilium.io
@@ -413,107 +557,16 @@ webhooks:
     matchExpressions:
     - key: chaos
       operator: Exists
-  rules:
-  - apiGroups:
-    - cilium.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - ciliumnetworkpolicies
-    scope: Namespaced
-  - apiGroups:
-    - cilium.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - ciliumclusterwidenetworkpolicies
-    scope: Cluster
-  - apiGroups:
-    - crd.projectcalico.org
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - networkpolicies
-    scope: Namespaced
-  - apiGroups:
-    - crd.projectcalico.org
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - globalnetworkpolicies
-    scope: Cluster
-  - apiGroups:
-    - networking.istio.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - virtualservices
-    scope: Namespaced
-  - apiGroups:
-    - networking.k8s.io
-    apiVersions:
-    - v1
-    operations:
-    - CREATE
-    resources:
-    - networkpolicies
-    scope: Namespaced
-  - apiGroups:
-    - policy.networking.k8s.io
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - adminnetworkpolicies
-    - baselineadminnetworkpolicies
-    - clusternetworkpolicies
-    scope: Cluster
-  - apiGroups:
-    - projectcalico.org
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - networkpolicies
-    scope: Namespaced
-  - apiGroups:
-    - projectcalico.org
-    apiVersions:
-    - "*"
-    operations:
-    - CREATE
-    resources:
-    - globalnetworkpolicies
-    scope: Cluster
-  sideEffects: NoneOnDryRun
-  timeoutSeconds: 5
-- admissionReviewVersions:
-  - v1
-  clientConfig:
-    service:
-      name: firebreak
-      namespace: firebreak
-      path: /validate
-      port: 443
-  failurePolicy: Fail
-  matchPolicy: Equivalent
-  name: experiment.declare.network.firebreak.dev
-  objectSelector:
-    matchExpressions:
-    - key: experiment
-      operator: Exists
+    - key: chaos
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
   rules:
   - apiGroups:
     - cilium.io
@@ -735,6 +788,16 @@ webhooks:
     matchExpressions:
     - key: chaos-experiment
       operator: Exists
+    - key: chaos-experiment
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
   rules:
   - apiGroups:
     - ""
@@ -772,6 +835,16 @@ webhooks:
     matchExpressions:
     - key: chaos-type
       operator: Exists
+    - key: chaos-type
+      operator: NotIn
+      values:
+      - disabled
+      - Disabled
+      - "false"
+      - "False"
+      - "no"
+      - none
+      - "off"
   rules:
   - apiGroups:
     - ""

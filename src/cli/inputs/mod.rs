@@ -150,6 +150,8 @@ impl Inputs {
         } else {
             told(&mut world, Origin::Recorded)
         };
+        let input: Vec<&Object> = given.manifests.iter().map(|it| &it.object).collect();
+        let inventory = inventory.with_input(&input, !live && self.meant.world.is_empty());
         let mut failures: Vec<Failure> = given.failures.iter().map(Failure::from).collect();
         let skipped = given.skipped.iter().chain(&world.skipped);
         let skipped = skipped.map(Source::from).collect();

@@ -27,6 +27,7 @@ pub(super) fn add(
             // What the template does by itself is what its callers make of it.
             experiment.faults.clear();
         }
+        experiment.declared |= caller.declared;
         experiment
             .faults
             .extend(caller.faults.into_iter().map(|mut fault| {

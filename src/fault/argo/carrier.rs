@@ -98,6 +98,7 @@ impl Carrier {
             (Ok(Some(experiment)), true) => {
                 let harmless = experiment.faults.is_empty();
                 if !harmless && (experiment.declared || self.suspicious) {
+                    cargo.declared |= experiment.declared;
                     cargo.untold(found);
                 }
             }
@@ -217,9 +218,24 @@ impl Cargo {
         self.add(Fault::untold(path, what), runs, true);
     }
 
-    /// Takes over what a program does that the workflow runs.
-    pub(super) fn run(&mut self, experiment: Experiment, runs: Overlap) {
-        for fault in experiment.faults {
+    /// Adds the faults of the container at `path`, except those of manifests in its script, which were carried already.
+    pub(super) fn run(&mut self, path: &str, experiment: Experiment, runs: Overlap) {
+        let target = |fault: &Fault| {
+            let mut bare = fault.clone();
+            rename(&mut bare, String::clear);
+            (bare.action, bare.aim)
+        };
+        let inside = format!("{path}.");
+        let carried = self
+            .faults
+            .iter()
+            .filter(|it| it.fault.field.starts_with(&inside));
+        let carried: Vec<_> = carried.map(|it| target(&it.fault)).collect();
+        for fault in experiment
+            .faults
+            .into_iter()
+            .filter(|it| !carried.contains(&target(it)))
+        {
             self.add(fault, runs, true);
         }
         self.notes.extend(experiment.notes);

@@ -4,6 +4,12 @@ use serde_json::Value;
 
 use super::scope::UNTOLD;
 use crate::fault::GROUPS_OF_TOOLS;
+use crate::fault::shell::{Script, basename};
+
+const KUBECTL: &str = "kubectl";
+
+/// Maximum depth of quoted scripts that are searched for calls.
+const MAX_QUOTING: usize = 3;
 
 /// Commands that apply a manifest.
 const APPLYING: &[&str] = &["apply", "create", "replace"];
@@ -61,43 +67,60 @@ pub(super) fn plain<'w>(words: impl Iterator<Item = &'w str>) -> Vec<&'w str> {
 
 /// The words of each command of kubectl in a container, a script or a resource.
 fn commands(template: &Value) -> Vec<Vec<String>> {
-    let mut lines: Vec<String> = Vec::new();
+    let mut found = Vec::new();
     if let Some(resource) = template.get("resource") {
         let action = resource.get("action").and_then(Value::as_str);
-        let flags = joined(resource.get("flags"));
-        lines.push(format!("kubectl {} {flags}", action.unwrap_or("create")));
+        let verb = [action.unwrap_or("create").to_owned()].into_iter();
+        found.push(verb.chain(strings(resource.get("flags"))).collect());
     }
     let containers = containers(template).into_iter();
-    lines.extend(containers.flat_map(|(_, container)| self::lines(container)));
-    words(&lines)
+    found.extend(containers.flat_map(|(_, container)| calls(container)));
+    found
 }
 
-/// What a container runs.
-fn lines(container: &Value) -> Vec<String> {
-    let words = ["command", "args"].map(|key| joined(container.get(key)));
-    let source = container.get("source").and_then(Value::as_str);
-    let source = source.map(str::to_owned);
-    [words.join(" ")].into_iter().chain(source).collect()
+fn strings(list: Option<&Value>) -> impl Iterator<Item = String> {
+    let items = list.and_then(Value::as_array).into_iter().flatten();
+    items.filter_map(Value::as_str).map(str::to_owned)
 }
 
-fn joined(list: Option<&Value>) -> String {
-    let words = list.and_then(Value::as_array).into_iter().flatten();
-    let words: Vec<&str> = words.filter_map(Value::as_str).collect();
-    words.join(" ")
+/// Returns the arguments of each kubectl call in a container or script template.
+fn calls(container: &Value) -> Vec<Vec<String>> {
+    let keys = ["command", "args"].into_iter();
+    let mut words: Vec<String> = keys.flat_map(|key| strings(container.get(key))).collect();
+    words.extend(
+        container
+            .get("source")
+            .and_then(Value::as_str)
+            .map(str::to_owned),
+    );
+    let mut found = Vec::new();
+    find_calls(&words, MAX_QUOTING, &mut found);
+    found
 }
 
-/// The words of each command of kubectl. Other languages write them as a list.
-fn words(lines: &[String]) -> Vec<Vec<String>> {
-    let commands = lines
-        .iter()
-        .flat_map(|line| line.split(['\n', ';', '&', '|', '(', '`']));
-    let commands = commands.filter_map(|command| {
-        let (_, words) = command.split_once("kubectl")?;
-        let bare = |word: &str| word.trim_matches(['"', '\'', ',', '[', ']']).to_owned();
-        let words = words.split_whitespace().map(bare);
-        Some(words.filter(|word| !word.is_empty()).collect())
+/// Finds kubectl among these words, and in the scripts that they quote. Other languages write a call as a list, which a
+/// shell reads as words with brackets and commas.
+fn find_calls(words: &[String], depth: usize, found: &mut Vec<Vec<String>>) {
+    let bare = |word: &str| word.trim_matches(['"', '\'', ',', '[', ']']).to_owned();
+    let mut arguments = words.iter().flat_map(|word| {
+        let is_list = word.starts_with('[');
+        word.split(move |c| is_list && c == ',').map(bare)
     });
-    commands.collect()
+    if arguments.any(|word| basename(&word) == KUBECTL) {
+        found.push(arguments.filter(|word| !word.is_empty()).collect());
+    }
+    let is_script = |word: &&String| word.contains(KUBECTL) && word.contains(char::is_whitespace);
+    for text in words.iter().filter(is_script).filter(|_| depth > 0) {
+        let script = Script::parse(text);
+        for mut command in script.commands {
+            command.words.extend(command.input);
+            find_calls(&command.words, depth - 1, found);
+        }
+        for line in &script.unparsed {
+            let words = line.split(|c: char| c.is_whitespace() || ";&|(`".contains(c));
+            find_calls(&words.map(str::to_owned).collect::<Vec<_>>(), 0, found);
+        }
+    }
 }
 
 /// The containers of a template, and where they stand in it.
@@ -134,14 +157,13 @@ pub(super) fn namespace(template: &Value, own: &str) -> Option<String> {
 
 /// The value of `-n` or `--namespace`.
 fn flag(words: &[String]) -> Option<String> {
-    let unquoted = |text: &str| text.trim_matches(['\'', '"']).to_owned();
     words.iter().enumerate().find_map(|(at, word)| {
         if ["-n", "--namespace"].contains(&word.as_str()) {
-            return words.get(at.saturating_add(1)).map(|value| unquoted(value));
+            return words.get(at.saturating_add(1)).cloned();
         }
         let joined = ["--namespace=", "-n=", "-n"];
         let value = joined.iter().find_map(|prefix| word.strip_prefix(prefix))?;
-        Some(unquoted(value))
+        Some(value.to_owned())
     })
 }
 
@@ -168,14 +190,14 @@ fn applying(template: &Value) -> impl Iterator<Item = Vec<String>> {
 
 /// Whether a container changes more than objects that are judged themselves.
 pub(super) fn meddles(container: &Value) -> bool {
-    words(&lines(container)).iter().any(|words| {
-        match plain(words.iter().map(String::as_str)).as_slice() {
+    calls(container).iter().any(
+        |words| match plain(words.iter().map(String::as_str)).as_slice() {
             ["delete", kind, ..] => !is_chaos(kind),
             ["delete"] => true,
             [verb, ..] => MEDDLING.contains(verb),
             [] => false,
-        }
-    })
+        },
+    )
 }
 
 /// Whether a template changes chaos objects that stand elsewhere, other than to stop them.
@@ -195,11 +217,6 @@ pub(super) fn stirs(template: &Value) -> bool {
         }
     });
     stirred && !told
-}
-
-/// Whether a word names pods.
-pub(super) fn is_pods(kind: &str) -> bool {
-    ["pod", "pods", "po"].contains(&kind.split('/').next().unwrap_or_default())
 }
 
 /// Whether a word names a kind of a chaos tool, the deletion of which only ends chaos.
@@ -281,18 +298,6 @@ mod tests {
         assert!(meddles("kubectl delete chaosengine x; kubectl drain n1"));
         assert!(meddles("kubectl --context a drain n1"));
         assert!(meddles("run([\"kubectl\", \"delete\", \"pod\", name])"));
-    }
-
-    #[test]
-    fn pods_have_several_names() {
-        for (word, expected) in [
-            ("po", true),
-            ("pods", true),
-            ("pod/pg-0", true),
-            ("pvc", false),
-        ] {
-            assert_eq!(is_pods(word), expected, "{word}");
-        }
     }
 
     #[test]

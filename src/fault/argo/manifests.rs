@@ -3,8 +3,9 @@
 
 use serde_json::Value;
 
-use super::{DEEPEST, packed, shell};
+use super::{DEEPEST, packed};
 use crate::fault::GROUPS_OF_TOOLS;
+use crate::fault::shell::Script;
 use crate::yaml;
 
 /// Without these no text holds an object.
@@ -91,9 +92,12 @@ impl Held {
     }
 
     fn script(&mut self, text: &str, depth: usize) {
-        let parts = shell::parts(text);
+        let script = Script::parse(text);
         let (before, mut lost) = (self.objects.len(), false);
-        for quoted in &parts.quoted {
+        let is_quoted = |it: &String| it.contains([' ', '\n', '"']) || it.contains("\\n");
+        let (quoted, bare): (Vec<String>, Vec<String>) =
+            script.strings.into_iter().partition(is_quoted);
+        for quoted in &quoted {
             let lines = quoted.replace("\\n", "\n");
             let quoted = if quoted.contains('\n') {
                 quoted
@@ -102,8 +106,8 @@ impl Held {
             };
             self.text(quoted, depth);
         }
-        if may_hold(&parts.rest) {
-            let values = lines(&parts.rest);
+        if may_hold(&[bare, script.unparsed].concat().join(" ")) {
+            let values = lines(text);
             lost = values.is_none();
             for value in values.into_iter().flatten() {
                 self.value(value, depth);

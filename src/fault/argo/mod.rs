@@ -1,12 +1,12 @@
 //! Argo: workflows that carry chaos, as text for a step to apply or as a program that a step runs.
 //!
 //! What a workflow applies passes the guard again when it is applied; reading it here tells early
-//! what is provably bad, and what nobody can tell beforehand. A workflow without any sign of chaos
-//! is none of ours.
+//! what is provably bad, and what nobody can tell beforehand. A workflow declares itself as chaos by a
+//! label or by the chaos it carries. Any other is read for evidence only; its names are a suspicion.
 //!
 //! A workflow is `unfold`ed into pieces: its templates and those of the objects it refers to (its
 //! `library`), as often as `calls` reach them, with the values that stand in its `scope`. From each
-//! piece, objects are `gather`ed out of texts (`manifests`, quoted by a `shell`, `packed` in base64) and
+//! piece, objects are `gather`ed out of texts (`manifests`, quoted in a script, `packed` in base64) and
 //! read, each by its own reader, by the `carrier`; each container is read as a pod, a `program`.
 //!
 //! A template by itself does nothing. It is judged like a workflow that has not been submitted: what
@@ -25,7 +25,6 @@ mod piece;
 mod program;
 mod runs;
 mod scope;
-mod shell;
 mod signs;
 mod unfold;
 mod unseen;
@@ -36,7 +35,7 @@ use self::commands::stirs;
 use self::gather::{Gathered, gather};
 use self::manifests::about_chaos;
 use self::program::Programs;
-use self::signs::is_suspicious;
+use self::signs::{is_declared, is_suspicious};
 use self::unfold::{Unfolded, unfold};
 use self::unseen::unseen;
 use self::walk::texts;
@@ -60,7 +59,33 @@ pub(super) fn read(object: &Object, surroundings: &Surroundings) -> Reading {
     read_within(object, surroundings, 0)
 }
 
+/// Reads the worst case of a workflow that does not declare itself as chaos, if that exceeds the evidence.
+pub(super) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Reading {
+    let evidence = read(object, surroundings)?;
+    if evidence.as_ref().is_some_and(|it| it.declared) {
+        return Ok(None);
+    }
+    let found = read_as(object, surroundings, 0, Pass::Suspicion)?;
+    let evidence = evidence.map(|it| it.faults).unwrap_or_default();
+    Ok(found.filter(|it| it.faults != evidence))
+}
+
+/// What a reading of a workflow looks for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    /// Parsed actions with a definite target, and whether the workflow carries chaos.
+    Evidence,
+    /// The worst case of a workflow that does not.
+    Suspicion,
+    /// The worst case of declared chaos.
+    Declared,
+}
+
 fn read_within(object: &Object, surroundings: &Surroundings, depth: usize) -> Reading {
+    read_as(object, surroundings, depth, Pass::Evidence)
+}
+
+fn read_as(object: &Object, surroundings: &Surroundings, depth: usize, pass: Pass) -> Reading {
     let spec = object.spec();
     let cron = object.reference().kind == "CronWorkflow";
     let workflow = if cron {
@@ -68,20 +93,28 @@ fn read_within(object: &Object, surroundings: &Surroundings, depth: usize) -> Re
     } else {
         spec.clone()
     };
+    let labelled = is_declared(object, &workflow);
+    let pass = if labelled { Pass::Declared } else { pass };
     let manuscript = Manuscript {
         object,
         surroundings,
-        suspicious: is_suspicious(object, &workflow),
+        suspicious: labelled || pass != Pass::Evidence && is_suspicious(object, &workflow),
+        pass,
         workflow,
         depth,
     };
     let Some((mut experiment, carried)) = manuscript.read()? else {
         return Ok(None);
     };
+    if pass == Pass::Evidence && experiment.declared {
+        return read_as(object, surroundings, depth, Pass::Declared);
+    }
+    experiment.faults = carried.iter().map(|it| it.fault.clone()).collect();
     if cron {
-        cron::recur(&spec, carried, &mut experiment)?;
-    } else {
-        experiment.faults = carried.into_iter().map(|it| it.fault).collect();
+        let scheduled = cron::recur(&spec, carried, &mut experiment);
+        if experiment.declared {
+            scheduled?;
+        }
     }
     if is_template(object) && !(depth == 0 && callers::add(object, surroundings, &mut experiment)?)
     {
@@ -108,6 +141,7 @@ struct Manuscript<'a> {
     object: &'a Object,
     surroundings: &'a Surroundings,
     suspicious: bool,
+    pass: Pass,
     /// Its spec.
     workflow: Field<'a>,
     depth: usize,
@@ -120,9 +154,7 @@ impl Manuscript<'_> {
         let unfolded = unfold(self.object, &self.workflow, self.surroundings);
         let gathered = gather(&unfolded.pieces, namespace, self.depth)?;
         let mut cargo = self.cargo(&unfolded, &gathered)?;
-        let found = !cargo.faults.is_empty() || !cargo.refusals.is_empty();
-        let ours = found || self.suspicious || (unfolded.too_large && self.speaks_of_chaos());
-        if unfolded.too_large && ours {
+        if unfolded.too_large && (cargo.declared || self.suspicious || self.speaks_of_chaos()) {
             let accepted = "a workflow that unfolds to less than 2000 steps and 8 MiB of text";
             return Err(Unreadable::new(
                 path,
@@ -137,6 +169,11 @@ impl Manuscript<'_> {
             for (path, what) in missing.chain(hidden) {
                 cargo.push(Fault::untold(path, what));
             }
+        }
+        if self.pass == Pass::Evidence && !cargo.declared {
+            cargo
+                .faults
+                .retain(|it| !matches!(it.fault.aim, Aim::Unknown(_)));
         }
         if cargo.faults.is_empty() && cargo.refusals.is_empty() {
             return Ok(None);
@@ -155,7 +192,7 @@ impl Manuscript<'_> {
             notes: cargo.notes,
             refusals: cargo.refusals,
             dormant: false,
-            declared: cargo.declared || self.suspicious,
+            declared: self.pass == Pass::Declared || self.pass == Pass::Evidence && cargo.declared,
         };
         Ok(Some((experiment, cargo.faults)))
     }
@@ -189,6 +226,7 @@ impl Manuscript<'_> {
             namespace: &self.object.reference().namespace,
             specs: specs.map(|piece| &piece.content).collect(),
             suspicious: self.suspicious,
+            pass: self.pass,
         };
         for piece in &unfolded.pieces {
             programs.read(piece, &mut cargo)?;
@@ -236,7 +274,7 @@ mod tests {
             read(&Object::new(workflow).unwrap(), Surroundings::NONE)
         };
         assert!(read("x", &["stress-ng", "--cpu", "4"]).is_err());
-        assert!(read("chaos", &["true"]).is_err());
+        assert_eq!(read("chaos", &["true"]), Ok(None));
         assert_eq!(read("x", &["true"]), Ok(None));
     }
 }

@@ -2,11 +2,13 @@
 
 use serde_json::{Map, Value, json};
 
+use super::Pass;
 use super::carrier::{Cargo, rename};
-use super::commands::{containers, is_chaos, is_pods, meddles, plain};
+use super::commands::{containers, is_chaos, meddles, plain};
 use super::piece::Piece;
 use super::scope::UNTOLD;
 use super::walk::texts;
+use crate::fault::workload::join;
 use crate::fault::{self, Experiment, Surroundings, Unreadable};
 use crate::object::Object;
 use crate::yaml;
@@ -42,6 +44,7 @@ pub(super) struct Programs<'a> {
     pub(super) specs: Vec<&'a Value>,
     /// Whether something says that the workflow is about chaos.
     pub(super) suspicious: bool,
+    pub(super) pass: Pass,
 }
 
 /// A container and where it stands.
@@ -62,14 +65,17 @@ impl Programs<'_> {
                 field: there(&error.field),
                 ..error
             })?;
-            let harms = found.as_ref().is_some_and(|it| !it.faults.is_empty());
+            let is_chaos = |it: &Experiment| it.declared || self.pass == Pass::Declared;
+            let strikes = |it: &Experiment| is_chaos(it) && it.faults.iter().any(fault::strikes);
+            let harms = found.as_ref().is_some_and(strikes);
             if (harms || program.marked) && is_untold(&pod, &program.container) {
+                cargo.declared |= found.is_some_and(|it| it.declared);
                 cargo.run_untold(&program.path, piece.runs);
             } else if let Some(mut experiment) = found {
                 for fault in &mut experiment.faults {
                     rename(fault, |field| *field = there(field));
                 }
-                cargo.run(experiment, piece.runs);
+                cargo.run(&program.path, experiment, piece.runs);
             }
         }
         Ok(())
@@ -122,10 +128,9 @@ impl Programs<'_> {
         if action == "patch" {
             words.extend(["-p", manifest]);
         }
-        let kills = action == "delete" && named.is_some_and(is_pods);
         Some(Program {
             path: format!("{}.resource.{field}", piece.path),
-            marked: self.suspicious || kills,
+            marked: self.suspicious,
             container: json!({"name": "main", "command": words}),
         })
     }
@@ -182,7 +187,20 @@ impl Programs<'_> {
         };
         let metadata = json!({"name": "argo", "namespace": self.namespace, "labels": labels});
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec});
-        Object::new(pod).map_or(Ok(None), |pod| fault::read(&pod, self.surroundings))
+        let Ok(pod) = Object::new(pod) else {
+            return Ok(None);
+        };
+        let read = fault::read(&pod, self.surroundings)?;
+        let worst_case = || fault::read_suspicion(&pod, self.surroundings);
+        Ok(
+            match (
+                (self.pass != Pass::Evidence).then(worst_case).flatten(),
+                read,
+            ) {
+                (Some(worst_case), Some(read)) if read.declared => Some(join(worst_case, read)),
+                (worst_case, read) => worst_case.or(read),
+            },
+        )
     }
 }
 
@@ -224,17 +242,21 @@ fn runnable(container: &Value) -> Value {
     container
 }
 
-/// The workload that a manifest is about, as a client is told of it.
+/// Returns the kubectl arguments that name the object of a manifest. Pods and chaos objects are left to the carrier.
 fn workload(manifest: &str) -> Option<Vec<String>> {
     let document = yaml::read(manifest, yaml::LARGEST).into_iter().next()?;
     let object = Object::new(document.ok()?.value).ok()?;
     let reference = object.reference();
-    let kind = reference.kind.to_lowercase();
-    let mut words = vec![format!("{kind}/{}", reference.name)];
+    let resource = format!("{}.{}", reference.kind.to_lowercase(), reference.group);
+    let mut words = vec![format!(
+        "{}/{}",
+        resource.trim_end_matches('.'),
+        reference.name
+    )];
     if !reference.namespace.is_empty() {
         words.extend(["-n".to_owned(), reference.namespace.clone()]);
     }
-    (reference.group == "apps").then_some(words)
+    (!object.is("", "Pod") && !fault::is_of_a_tool(&object)).then_some(words)
 }
 
 /// The path of a field of a pod in the template that the pod is made from.
@@ -251,30 +273,6 @@ fn moved(field: &str, piece: &str, program: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::Overlap;
-
-    #[test]
-    fn deleting_pods_by_flags_does_harm_and_deleting_chaos_ends_it() {
-        let programs = Programs {
-            surroundings: Surroundings::NONE,
-            namespace: "db",
-            specs: Vec::new(),
-            suspicious: false,
-        };
-        let marked = |action: &str, kind: &str| {
-            let flags = [kind, "-l", "app=pg"];
-            let piece = Piece {
-                path: String::new(),
-                content: json!({"resource": {"action": action, "flags": flags}}),
-                runs: Overlap::AtMost(1),
-            };
-            programs.by_client(&piece).map(|it| it.marked)
-        };
-        assert_eq!(marked("delete", "pods"), Some(true));
-        assert_eq!(marked("patch", "pods"), Some(false));
-        assert_eq!(marked("delete", "configmaps"), Some(false));
-        assert_eq!(marked("delete", "podchaos"), None);
-    }
 
     #[test]
     fn of_two_volumes_with_one_name_the_first_counts() {

@@ -6,8 +6,7 @@ use std::rc::Rc;
 
 use serde_json::{Map, Value};
 
-/// Stands where a value is only known when the workflow runs. It is fit for a name and a label.
-pub(super) const UNTOLD: &str = "argo-placeholder";
+pub(super) use crate::fault::shell::RUNTIME_VALUE as UNTOLD;
 
 /// How much text may still be written, so that texts which name each other stay small.
 pub(super) struct Room(pub(super) usize);

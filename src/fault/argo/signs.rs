@@ -1,7 +1,8 @@
-//! Whether something says that a workflow is about chaos.
+//! Labels that declare a workflow as chaos, and names that suggest it.
 
 use serde_json::Value;
 
+use crate::fault::labels::{PROGRAM_LABELS, declares_chaos};
 use crate::fault::litmus;
 use crate::object::{Field, Object};
 
@@ -13,6 +14,21 @@ const NAMED: &[&str] = &["templates", "steps", "tasks"];
 
 /// Fields that name a template of another object.
 const REFERENCES: &[&str] = &["templateRef", "workflowTemplateRef"];
+
+/// Returns true if a label declares the workflow as chaos, or a step runs Litmus' launcher of experiments.
+pub(super) fn is_declared(object: &Object, workflow: &Field<'_>) -> bool {
+    let holders = [
+        object.at(&["metadata"]),
+        object.at(&["spec", "workflowMetadata"]),
+    ];
+    let is_launcher = |name: &String| name.contains("/litmus-checker");
+    holders
+        .into_iter()
+        .any(|it| declares_chaos(it, PROGRAM_LABELS))
+        || workflow
+            .value()
+            .is_some_and(|it| names(it).iter().any(is_launcher))
+}
 
 /// Whether a name in the workflow, whose spec this is, is one of chaos.
 pub(super) fn is_suspicious(object: &Object, workflow: &Field<'_>) -> bool {

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::fault::Unreadable;
-use crate::fault::raw::SHELLS;
+use crate::fault::shell::SHELLS;
 use crate::object::Field;
 
 /// How a value that Kubernetes puts in begins.

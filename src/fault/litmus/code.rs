@@ -2,7 +2,7 @@
 
 use super::engine::Found;
 use super::env::Env;
-use super::shell::{is_word, own_image, stays_quoted};
+use super::values::{is_word, own_image, stays_quoted};
 use crate::fault::{
     Action, Aim, Effect, Fault, Intensity, Lifetime, Namespaces, Overlap, PodQuery, Target,
     Unreadable,

@@ -3,7 +3,7 @@
 //! The name of an experiment is not the fault. It names the ChaosExperiment of the engine's
 //! namespace, whose arguments name the fault, and whose image says what is run at all.
 
-use super::shell::{fault_image, image_parts};
+use super::values::{fault_image, image_parts};
 use crate::fault::{Surroundings, Unreadable};
 use crate::object::{Field, Object};
 

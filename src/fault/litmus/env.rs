@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::number::{self, Span};
-use super::shell::{grammar, is_harmless, is_number};
+use super::values::{grammar, is_harmless, is_number};
 use crate::fault::{Note, Unreadable};
 use crate::object::Field;
 

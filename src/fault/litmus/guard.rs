@@ -7,7 +7,7 @@ use super::env::Env;
 use super::hub::HubFault;
 use super::number;
 use super::schedule;
-use super::shell::is_number;
+use super::values::is_number;
 use crate::fault::{Reading, Surroundings, Unreadable};
 use crate::object::{Field, Object};
 

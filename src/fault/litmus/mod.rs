@@ -18,7 +18,7 @@ mod nodes;
 mod number;
 mod partition;
 mod schedule;
-mod shell;
+mod values;
 mod shot;
 mod stray;
 mod strength;
@@ -35,3 +35,4 @@ pub(super) use stray::{disowned, read as read_program};
 pub(super) fn is_fault(name: &str) -> bool {
     hub::HubFault::named(name).is_some()
 }
+pub(crate) use stray::is_account_of_engine;

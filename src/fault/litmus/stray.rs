@@ -1,11 +1,11 @@
 //! The programs of Litmus, run without an engine: faults of which nothing says whom they hit.
 
 use super::engine::ENGINE;
-use super::shell::fault_image;
+use super::values::fault_image;
 use crate::fault::workload::{experiment, image, untold};
 use crate::fault::writes::STOP_LABEL;
 use crate::fault::{Reading, Surroundings, Tool};
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::request::User;
 
 const UNTOLD: &str =
@@ -43,6 +43,12 @@ pub(in crate::fault) fn disowned(
     let writes = |engine: &Object| makes(engine, label) && account(engine) == user;
     let is_its_own = around.all(ENGINE).any(writes);
     (!is_its_own).then(|| object.clone().without_label(STOP_LABEL))
+}
+
+/// Returns true if `engine` is a ChaosEngine whose experiments run as this user.
+pub(crate) fn is_account_of_engine(user: &User, engine: &ObjectRef, around: &Surroundings) -> bool {
+    let found = around.find(ENGINE, &engine.namespace, &engine.name);
+    engine.kind == ENGINE.1 && found.is_some_and(|it| account(it) == user.name)
 }
 
 /// The account of all that an engine starts.

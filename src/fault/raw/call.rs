@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::calendar::parse_duration;
 use crate::fault::Namespaces;
+use crate::fault::shell::is_literal;
 use crate::selector::LabelSelector;
 use crate::selector_text;
 
@@ -34,7 +35,9 @@ const VALUED: &[&str] = &[
     "--skip-wait-for-delete-timeout",
     "--subresource",
     "--type",
+    "--v",
     "-o",
+    "-v",
 ];
 /// Flags with a value that choose another cluster, or another account than that of the pod.
 const ELSEWHERE: &[&str] = &[
@@ -69,6 +72,15 @@ const WAIT: Duration = Duration::from_secs(30);
 /// The values of `--dry-run` with which nothing is done. It takes those of a switch too: `false` is no dry run.
 const DRY: &[&str] = &["client", "server", "true"];
 
+/// Which pods count as hit when a command's selection cannot be followed exactly.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reach {
+    /// All that it may select: the worst case.
+    Possible,
+    /// Only those that it is known to select: the evidence.
+    Certain,
+}
+
 /// A call, its flags taken apart.
 pub(super) struct Call<'c> {
     /// What is no flag.
@@ -97,6 +109,8 @@ pub(super) struct Call<'c> {
     pub(super) dry: bool,
     /// Whether every flag is known.
     pub(super) told: bool,
+    /// Which pods count as hit.
+    pub(super) reach: Reach,
     /// Where it stands.
     pub(super) field: &'c str,
 }
@@ -119,6 +133,7 @@ impl<'c> Call<'c> {
             haste: Haste::default(),
             dry: false,
             told: true,
+            reach: Reach::Possible,
             field,
         };
         let mut everywhere = false;
@@ -129,6 +144,7 @@ impl<'c> Call<'c> {
                 continue;
             }
             let (flag, value) = parted(word);
+            call.told &= takes_value(flag) || is_resolved(word);
             match flag {
                 "-A" | "--all-namespaces" => everywhere = true,
                 "--all" => call.all = value != Some("false"),
@@ -164,6 +180,10 @@ impl<'c> Call<'c> {
             return is_idle(flag).then_some(());
         };
         match *what {
+            // Neither changes what is hit.
+            "timeout" => self.timeout = Some(value),
+            "grace" if !is_resolved(&value) => {}
+            _ if !is_resolved(&value) => return None,
             "namespace" if is_name(&value) => self.namespaces = Namespaces::Named(vec![value]),
             "selector" => self.selector = Some(selector_text::parse(&value).ok()?),
             "fields" => self.fields = Some(value),
@@ -171,7 +191,6 @@ impl<'c> Call<'c> {
             "file" => self.file = Some(value),
             "patch" => self.patch = Some(value),
             "replicas" => self.keeps = Some(value.parse().ok()?),
-            "timeout" => self.timeout = Some(value),
             "grace" => self.haste.seconds = u64::try_from(value.parse::<i64>().ok()?).ok(),
             _ => return None,
         }
@@ -238,6 +257,16 @@ pub(super) fn leads_elsewhere(word: &str) -> bool {
     ELSEWHERE.contains(&parted(word).0)
 }
 
+/// Returns true if a word is a flag that may select another cluster.
+pub(super) fn selects_cluster(word: &str) -> bool {
+    leads_elsewhere(word) && !["--token", "--user"].contains(&parted(word).0)
+}
+
+/// Returns true if a word holds no run-time value, neither a shell's nor the kubelet's `$(NAME)`.
+pub(super) fn is_resolved(word: &str) -> bool {
+    is_literal(word) && !word.contains("$(")
+}
+
 /// A flag and the value that is written with it.
 fn parted(word: &str) -> (&str, Option<&str>) {
     if let Some((flag, value)) = word.split_once('=')
@@ -254,7 +283,7 @@ fn parted(word: &str) -> (&str, Option<&str>) {
 /// Whether a word is a name, and nothing else.
 pub(super) fn is_name(text: &str) -> bool {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
-    !text.is_empty() && text.chars().all(plain)
+    !text.is_empty() && text.chars().all(plain) && is_literal(text)
 }
 
 #[cfg(test)]

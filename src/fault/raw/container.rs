@@ -1,14 +1,50 @@
-//! A container: what it runs, and what bounds it.
+//! A container: the script it runs, and its limits.
 
 use super::program::Program;
-use super::shell::{self, Command};
+use crate::fault::shell::{SHELLS, Script, basename};
+use crate::fault::workload::image;
 use crate::object::Field;
 
-fn truth(field: &Field<'_>) -> bool {
+/// Command-line clients of the API server.
+pub(super) const CLIENTS: &[&str] = &["kubectl", "oc"];
+
+/// A container with its parsed command line.
+pub(super) struct Container<'a> {
+    pub(super) field: Field<'a>,
+    pub(super) script: Script,
+}
+
+impl<'a> Container<'a> {
+    pub(super) fn parse(field: &Field<'a>) -> Self {
+        let mut words = words(field);
+        let first = words.first().map_or("", |it| basename(it));
+        let names_program = SHELLS.contains(&first) || CLIENTS.contains(&first);
+        let mut is_known = has_command(field);
+        if !is_known && !names_program && CLIENTS.contains(&image(field)) {
+            words.insert(0, CLIENTS[0].to_owned());
+            is_known = true;
+        }
+        let mut script = Script::from_argv(words);
+        // The entrypoint of the image may do anything with the arguments.
+        script.indirect |= !is_known;
+        Self {
+            field: field.clone(),
+            script,
+        }
+    }
+}
+
+fn is_true(field: &Field<'_>) -> bool {
     field.boolean().ok().flatten() == Some(true)
 }
 
-/// The words it runs, as they are given to the system; those of its image where it names no command.
+/// Returns true if the container overrides the entrypoint of its image.
+pub(super) fn has_command(container: &Field<'_>) -> bool {
+    let command = container.get("command").items();
+    command.is_ok_and(|it| !it.is_empty())
+}
+
+/// Returns `command` followed by `args`.
 pub(super) fn words(container: &Field<'_>) -> Vec<String> {
     let list = |name: &str| container.get(name).texts().ok().flatten();
     let mut words = list("command").unwrap_or_default();
@@ -16,50 +52,34 @@ pub(super) fn words(container: &Field<'_>) -> Vec<String> {
     words
 }
 
-/// The commands it runs; `None` where its text does not tell.
-pub(super) fn commands(container: &Field<'_>) -> Option<Vec<Command>> {
-    let command = container.get("command").texts().ok().flatten();
-    command.filter(|command| !command.is_empty())?;
-    shell::commands(words(container))
+/// Splits strings into the names of programs that they might mention, without parsing them.
+pub(super) fn names(texts: &[String]) -> impl Iterator<Item = &str> {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"-_./".contains(c);
+    let parts = texts.iter().flat_map(move |text| text.split(is_separator));
+    parts.map(basename)
 }
 
-/// The commands that it may run where its text does not tell; none where it starts no shell.
-pub(super) fn possible(container: &Field<'_>) -> Vec<Command> {
-    shell::possible(words(container))
+/// Returns true if one of `wanted` occurs as a word in these strings.
+pub(super) fn mentions(texts: &[String], wanted: &[&str]) -> bool {
+    names(texts).any(|name| wanted.contains(&name))
 }
 
-/// Whether one of the words of its text is one of these, a path in front or not.
-pub(super) fn mentions(container: &Field<'_>, names: &[&str]) -> bool {
-    mention(&words(container), names)
-}
-
-/// The same of any texts.
-pub(super) fn mention(texts: &[String], names: &[&str]) -> bool {
-    let inside = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
-    let mut parts = texts
-        .iter()
-        .flat_map(|word| word.split(|c| !inside(c)))
-        .map(|part| part.rsplit('/').next().unwrap_or_default());
-    parts.any(|part| names.contains(&part))
-}
-
-/// Whether it may do on its node what it likes.
 pub(super) fn is_privileged(container: &Field<'_>) -> bool {
-    truth(&container.get("securityContext").get("privileged"))
+    is_true(&container.get("securityContext").get("privileged"))
 }
 
 impl Program<'_> {
-    /// Whether it sees the processes of its node.
+    /// Returns true if the pod shares the PID namespace of its node.
     pub(super) fn sees_node(&self) -> bool {
-        truth(&self.pod.get("hostPID"))
+        is_true(&self.pod.get("hostPID"))
     }
 
-    /// Whether it uses the network of its node.
+    /// Returns true if the pod shares the network namespace of its node.
     pub(super) fn is_on_node_network(&self) -> bool {
-        truth(&self.pod.get("hostNetwork"))
+        is_true(&self.pod.get("hostNetwork"))
     }
 
-    /// Whether a limit keeps what it takes of this resource to itself.
+    /// Returns true if a limit on this resource protects the other pods on the node.
     pub(super) fn is_bounded(&self, container: &Field<'_>, resource: &str) -> bool {
         let limits = container.get("resources").get("limits");
         limits.get(resource).is_set() && !is_privileged(container) && !self.sees_node()

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::fault::{Action, Effect};
+use crate::fault::{Action, Effect, Permission};
 use crate::object::{Field, Object};
 
 /// The API group of roles.
@@ -213,6 +213,18 @@ pub(super) fn rules(role: &Object) -> Vec<Rule> {
 }
 
 impl Rule {
+    /// Returns true if the rule grants a permission on every object of its resource, as the RBAC authorizer decides.
+    pub(super) fn grants(&self, permission: &Permission) -> bool {
+        let has = |list: &[String], wanted: &str| list.iter().any(|it| it == wanted || it == "*");
+        let subresource = permission.resource.split_once('/');
+        let on_any_resource =
+            subresource.is_some_and(|it| has(&self.resources, &format!("*/{}", it.1)));
+        self.names.is_empty()
+            && has(&self.verbs, permission.verb)
+            && has(&self.groups, permission.group)
+            && (has(&self.resources, &permission.resource) || on_any_resource)
+    }
+
     /// What the rule can do: the worst of each verb on each resource.
     pub(super) fn harms(&self) -> Vec<Permitted> {
         let mut found = Vec::new();

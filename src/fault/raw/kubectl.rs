@@ -1,16 +1,15 @@
 //! Commands of kubectl: what they do, word by word.
 
-use super::call::{Call, is_name};
+use super::call::{Call, Reach, is_name, is_resolved};
 use super::fault;
-use super::partition::LABELS;
+use super::kinds::{Kind, is_crd, kind_of};
 use super::patch::Patch;
-use super::shell::Command;
+use crate::fault::shell::Command;
 use crate::fault::{
-    Action, Aim, Effect, Fault, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery,
-    PodQuery, Scaling, Surroundings, Target,
+    Action, Aim, DATABASE_RESOURCES, DatabaseResource, Effect, Fault, Lifetime, Mode, Namespaces,
+    NodeQuery, NodeTarget, OwnerQuery, POLICY_LABELS, PodField, PodQuery, Scaling, Target,
 };
-use crate::object::Object;
-use crate::yaml;
+use crate::selector::Operator;
 
 /// Commands that take nothing away.
 const HARMLESS: &[&str] = &[
@@ -31,58 +30,11 @@ const HARMLESS: &[&str] = &[
     "wait",
 ];
 
-/// Kinds as they are written, and what they are.
-const KINDS: &[(&[&str], Kind)] = &[
-    (&["all"], Kind::Everything),
-    (&["pod", "pods", "po"], Kind::Pod),
-    (
-        &["deployment", "deployments", "deploy"],
-        Kind::Workload("deployment"),
-    ),
-    (
-        &["statefulset", "statefulsets", "sts"],
-        Kind::Workload("statefulset"),
-    ),
-    (
-        &["daemonset", "daemonsets", "ds"],
-        Kind::Workload("daemonset"),
-    ),
-    (
-        &["replicaset", "replicasets", "rs"],
-        Kind::Workload("replicaset"),
-    ),
-    (&["job", "jobs"], Kind::Workload("job")),
-    (&["cronjob", "cronjobs", "cj"], Kind::Nothing),
-    (&["namespace", "namespaces", "ns"], Kind::Namespace),
-    (&["node", "nodes", "no"], Kind::Node),
-    (
-        &["persistentvolumeclaim", "persistentvolumeclaims", "pvc"],
-        Kind::Claim,
-    ),
-    (
-        &["networkpolicy", "networkpolicies", "netpol"],
-        Kind::NetworkPolicy,
-    ),
-];
-
-/// What is deleted with an object of a kind.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    /// What runs, and what makes it run.
-    Everything,
-    Pod,
-    /// The pods of an owner of this kind.
-    Workload(&'static str),
-    Namespace,
-    Node,
-    Claim,
-    NetworkPolicy,
-    /// Nothing that serves.
-    Nothing,
-}
-
 /// Selections of pods that have ended, with which nothing is lost.
 const ENDED: &[&str] = &["status.phase=Failed", "status.phase=Succeeded"];
+
+/// A resource as written, and the names of its objects unless flags select them.
+type Named<'w> = (&'w str, Option<Vec<String>>);
 
 const KILL: (Action, Effect) = (Action::PodKill, Effect::Down);
 const DAMAGE: (Action, Effect) = (Action::VolumeLoss, Effect::Corrupting);
@@ -90,8 +42,31 @@ const SCALE: (Action, Effect) = (Action::Scale, Effect::Down);
 const DRAIN: (Action, Effect) = (Action::NodeDrain, Effect::Down);
 
 /// What a command does that is given in a namespace; `None` where it may do something else.
-pub(super) fn read(namespace: &str, command: &Command, field: &str) -> Option<Vec<Fault>> {
-    let mut call = Call::read(namespace, command.words.get(1..)?, field)?;
+pub(super) fn read(
+    namespace: &str,
+    command: &Command,
+    field: &str,
+    reach: Reach,
+) -> Option<Vec<Fault>> {
+    let arguments = command.words.get(1..)?;
+    let mut call = Call::read(namespace, arguments, field)?;
+    call.reach = reach;
+    // The shell may split a run-time value into more flags, or into another verb.
+    let resolved = || arguments.iter().take_while(|word| is_resolved(word));
+    if reach == Reach::Possible && resolved().count() < arguments.len() {
+        let is_resolved = |word: &String| resolved().any(|it| it == word);
+        let is_harmless = match call.words.as_slice() {
+            // Further words can only be more names, unless they bring their own kinds.
+            [verb, kind, ..] if verb == "delete" => {
+                is_resolved(kind)
+                    && !kind.contains(['/', ','])
+                    && kind_of(kind) == Some(Kind::Nothing)
+            }
+            [verb, ..] => is_resolved(verb) && HARMLESS.contains(&verb.as_str()),
+            [] => false,
+        };
+        return is_harmless.then(Vec::new);
+    }
     if call.dry {
         return Some(Vec::new());
     }
@@ -138,10 +113,75 @@ impl Call<'_> {
     fn delete(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let objects = self.objects(words)?;
         let mut faults = Vec::new();
-        for (kind, names) in objects {
-            faults.extend(self.deleted(kind, names)?);
+        for (resource, names) in objects {
+            let known = DATABASE_RESOURCES.iter();
+            let databases: Vec<_> = known.clone().filter(|it| it.is_called(resource)).collect();
+            if !databases.is_empty() {
+                self.is_unfiltered().then_some(())?;
+                let deleted = |it| self.database_deleted(it, names.clone(), self.query());
+                faults.extend(databases.into_iter().map(deleted));
+            } else if is_crd(resource) && self.reach == Reach::Certain {
+                let names = names?;
+                let defined =
+                    known.filter(|it| names.contains(&format!("{}.{}", it.plural(), it.group)));
+                faults
+                    .extend(defined.map(|it| self.database_deleted(it, None, PodQuery::default())));
+            } else if let Some(found) = kind_of(resource).and_then(|it| self.deleted(it, names)) {
+                faults.extend(found);
+            } else if self.reach == Reach::Possible {
+                return None;
+            }
         }
         Some(faults)
+    }
+
+    /// Returns the fault of deleting the custom resources of databases.
+    fn database_deleted(
+        &self,
+        resource: &DatabaseResource,
+        names: Option<Vec<String>>,
+        pods: PodQuery,
+    ) -> Fault {
+        let owner = Some(OwnerQuery {
+            kind: format!("{}.{}", resource.singular, resource.group),
+            names,
+            scaled: None,
+        });
+        self.hits(PodQuery { owner, ..pods }, DAMAGE, Lifetime::Forever)
+    }
+
+    /// Returns false if the evidence depends on a selector that cannot be followed. The worst case ignores it.
+    fn is_unfiltered(&self) -> bool {
+        self.reach == Reach::Possible || self.selector.is_none() && self.fields.is_none()
+    }
+
+    /// Returns the pods that the label and field selectors choose.
+    fn selected(&self, names: Option<Vec<String>>) -> Option<PodQuery> {
+        let mut query = PodQuery {
+            names,
+            labels: self.selector.clone().unwrap_or_default(),
+            ..self.query()
+        };
+        let fields = self.fields.iter().filter(|_| self.reach == Reach::Certain);
+        for field in fields.flat_map(|text| text.split(',')) {
+            match field.replace("==", "=").split_once('=')? {
+                ("status.phase", "Running") => {}
+                ("metadata.name", name) => query.fields.push((PodField::Name, name.to_owned())),
+                _ => return None,
+            }
+        }
+        Some(query)
+    }
+
+    /// Returns the pods behind a selector on other objects. PVCs and the objects of `all` are assumed to have the labels
+    /// of their pods, which only a selector that requires a value can rely on.
+    fn selected_through(&self) -> Option<PodQuery> {
+        if self.is_unfiltered() {
+            return Some(self.query());
+        }
+        let mut requirements = self.selector.iter().flat_map(|it| &it.requirements);
+        let requires_value = requirements.any(|it| it.operator == Operator::In);
+        self.selected(None).filter(|_| requires_value)
     }
 
     fn deleted(&self, kind: Kind, names: Option<Vec<String>>) -> Option<Vec<Fault>> {
@@ -157,20 +197,15 @@ impl Call<'_> {
                 return self.nodes(&names, DRAIN);
             }
             Kind::Pod if self.spares_what_runs() => return Some(Vec::new()),
-            Kind::Pod => {
-                let labels = self.selector.clone().unwrap_or_default();
-                let query = PodQuery {
-                    names,
-                    labels,
-                    ..self.query()
-                };
-                (query, KILL, Lifetime::Instant)
-            }
-            Kind::Everything => (self.query(), KILL, Lifetime::Forever),
+            Kind::Pod => (self.selected(names)?, KILL, Lifetime::Instant),
+            Kind::Everything => (self.selected_through()?, KILL, Lifetime::Forever),
             Kind::Workload(_) if self.leaves_pods() => return Some(Vec::new()),
-            Kind::Workload(kind) => (self.owned(kind, names), KILL, Lifetime::Forever),
+            Kind::Workload(kind) => (self.owned(kind, names)?, KILL, Lifetime::Forever),
             Kind::Namespace => {
-                let namespaces = names.map_or(Namespaces::All, Namespaces::Named);
+                let labels = self.selector.clone().filter(|_| !self.is_unfiltered());
+                (self.is_unfiltered() || self.fields.is_none()).then_some(())?;
+                let unnamed = labels.map_or(Namespaces::All, Namespaces::Labelled);
+                let namespaces = names.map_or(unnamed, Namespaces::Named);
                 let query = PodQuery {
                     namespaces,
                     ..PodQuery::default()
@@ -180,7 +215,7 @@ impl Call<'_> {
             Kind::Claim => {
                 let query = PodQuery {
                     claims: names,
-                    ..self.query()
+                    ..self.selected_through()?
                 };
                 (query, DAMAGE, Lifetime::Forever)
             }
@@ -190,17 +225,27 @@ impl Call<'_> {
         Some(vec![fault])
     }
 
-    /// The pods of owners of a kind. Labels of owners are not those of their pods, so that a selector
-    /// says nothing.
-    fn owned(&self, kind: &str, names: Option<Vec<String>>) -> PodQuery {
-        PodQuery {
-            owner: Some(OwnerQuery {
-                kind: kind.to_owned(),
-                names,
-                scaled: None,
-            }),
-            ..self.query()
+    /// Returns the pods of workloads of a kind. The inventory has the labels of Deployments and StatefulSets only.
+    fn owned(&self, kind: &str, names: Option<Vec<String>>) -> Option<PodQuery> {
+        let mut scaled = None;
+        if !self.is_unfiltered() {
+            let has_labels = ["deployment", "statefulset"].contains(&kind);
+            (has_labels && self.fields.is_none()).then_some(())?;
+            scaled = Some(Scaling {
+                labels: self.selector.clone()?,
+                percent: 100,
+                keeps: None,
+            });
         }
+        let owner = Some(OwnerQuery {
+            kind: kind.to_owned(),
+            names,
+            scaled,
+        });
+        Some(PodQuery {
+            owner,
+            ..self.query()
+        })
     }
 
     /// Whether only pods are chosen that have ended. Any other field may choose all.
@@ -220,7 +265,7 @@ impl Call<'_> {
         requirements.clone().count() > 0
             && requirements
                 .into_iter()
-                .all(|it| LABELS.contains(&it.key.as_str()))
+                .all(|it| POLICY_LABELS.contains(&it.key.as_str()))
     }
 
     /// The pods of workloads that are restarted.
@@ -252,8 +297,8 @@ impl Call<'_> {
 
     /// The pods of each of the workloads that words name; `None` where one of them is something else.
     fn workloads(&self, words: &[&str]) -> Option<Vec<PodQuery>> {
-        let pods = |(of, names): (Kind, Option<Vec<String>>)| match of {
-            Kind::Workload(of) => Some(self.owned(of, names)),
+        let pods = |(of, names): Named<'_>| match kind_of(of)? {
+            Kind::Workload(of) => self.owned(of, names),
             Kind::Everything
             | Kind::Pod
             | Kind::Namespace
@@ -266,14 +311,14 @@ impl Call<'_> {
     }
 
     /// The objects that words name, with their names; without, all that the flags choose.
-    fn objects(&self, words: &[&str]) -> Option<Vec<(Kind, Option<Vec<String>>)>> {
+    fn objects<'w>(&self, words: &[&'w str]) -> Option<Vec<Named<'w>>> {
         if self.file.is_some() {
             return None;
         }
-        let slashed = |word: &&str| -> Option<(Kind, Option<Vec<String>>)> {
+        let slashed = |word: &&'w str| -> Option<Named<'w>> {
             let (kind, name) = word.split_once('/')?;
             is_name(name).then_some(())?;
-            Some((kind_of(kind)?, Some(vec![name.to_owned()])))
+            Some((kind, Some(vec![name.to_owned()])))
         };
         let (first, names) = words.split_first()?;
         if first.contains('/') {
@@ -284,11 +329,8 @@ impl Call<'_> {
             return None;
         }
         let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
-        let named = |kind: &str| {
-            let names = (!chosen).then(|| names.clone());
-            Some((kind_of(kind)?, names))
-        };
-        first.split(',').map(named).collect()
+        let named = |kind| (kind, (!chosen).then(|| names.clone()));
+        Some(first.split(',').map(named).collect())
     }
 
     fn nodes(&self, names: &[&str], kind: (Action, Effect)) -> Option<Vec<Fault>> {
@@ -304,6 +346,7 @@ impl Call<'_> {
         };
         let some = !query.names.is_empty() || query.labels.is_some();
         (some || self.all).then_some(())?;
+        (self.reach == Reach::Possible || self.fields.is_none()).then_some(())?;
         let target = NodeTarget {
             nodes: some.then_some(query),
             hosting: None,
@@ -339,59 +382,19 @@ impl Call<'_> {
             Some(Vec::new())
         }
     }
-
-    /// The objects of a here-document. One that runs programs is as untold as they are.
-    fn apply(&self, text: &str) -> Option<Vec<Fault>> {
-        const PROGRAMS: &[&str] = &["", "apps", "batch", "argoproj.io"];
-        (self.file.as_deref() == Some("-")).then_some(())?;
-        let mut faults = Vec::new();
-        for document in yaml::read(text, yaml::LARGEST) {
-            let object = Object::new(document.ok()?.value).ok()?;
-            let object = match &self.namespaces {
-                Namespaces::Named(names) => object.in_namespace(names.first()?),
-                Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => object,
-            };
-            let group = object.reference().group.as_str();
-            // What has items is a list for a client, whatever its kind.
-            if PROGRAMS.contains(&group) || object.root().get("items").is_set() {
-                return None;
-            }
-            let read = crate::fault::read(&object, Surroundings::NONE).ok()??;
-            (read.schedule.is_none() && read.refusals.is_empty()).then_some(())?;
-            faults.extend(read.faults.into_iter().map(|it| Fault {
-                field: self.field.to_owned(),
-                duration_field: self.field.to_owned(),
-                later: true,
-                ..it
-            }));
-        }
-        Some(faults)
-    }
 }
 
 /// Of the pods of workloads, those above the number that each keeps; all where that is not told.
 fn above(pods: PodQuery, keeps: Option<u32>) -> PodQuery {
-    let scaled = Some(Scaling {
-        percent: 100,
-        keeps,
-        ..Scaling::default()
+    let owner = pods.owner.map(|it| OwnerQuery {
+        scaled: Some(Scaling {
+            percent: 100,
+            keeps,
+            ..it.scaled.unwrap_or_default()
+        }),
+        ..it
     });
-    let owner = pods.owner.map(|it| OwnerQuery { scaled, ..it });
     PodQuery { owner, ..pods }
-}
-
-fn kind_of(word: &str) -> Option<Kind> {
-    let bare = word
-        .split('.')
-        .next()
-        .unwrap_or_default()
-        .to_ascii_lowercase();
-    // Taking a chaos object away ends it.
-    if bare.ends_with("chaos") || bare.starts_with("chaosengine") {
-        return Some(Kind::Nothing);
-    }
-    let row = KINDS.iter().find(|row| row.0.contains(&bare.as_str()));
-    row.map(|row| row.1)
 }
 
 #[cfg(test)]
@@ -408,7 +411,7 @@ mod tests {
             input: input.map(Value::to_string),
             ..Command::default()
         };
-        read("db", &command, "")
+        read("db", &command, "", Reach::Possible)
     }
 
     #[test]

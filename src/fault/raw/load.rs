@@ -1,10 +1,11 @@
 //! Programs that load the node they run on.
 
-use super::container::{commands, mentions, possible, words};
+use super::container::{Container, has_command, mentions, words};
+use super::findings::Findings;
 use super::placement;
 use super::program::Program;
-use super::shell::Command;
 use crate::fault::experiment::cpu_load;
+use crate::fault::shell::{Command, SHELLS, basename, is_literal};
 use crate::fault::workload::image;
 use crate::fault::{Action, Aim, Effect, Fault, Intensity, Overlap, Unreadable};
 use crate::object::Field;
@@ -20,8 +21,8 @@ const STRESSORS: &[(&str, &[&str])] = &[
 /// Those whose name is no word of another language.
 const UNMISTAKABLE: &[&str] = &["stress-ng", "sysbench"];
 
-/// One that is a word of English too.
-const ENGLISH: &str = "stress";
+/// Those that also serve as benchmarks, and so do not declare chaos.
+const BENCHMARKS: &[&str] = &["fio", "sysbench"];
 
 /// What a program loads, by its options.
 struct Load {
@@ -89,13 +90,33 @@ const UNITS: &[(&str, u64)] = &[
     ("y", 31_556_926),
 ];
 
-/// The loads that a container makes; none where it runs something else.
-pub(super) fn read(program: &Program<'_>, container: &Field<'_>) -> Result<Vec<Fault>, Unreadable> {
-    let mut faults = Vec::new();
+/// Reads the load that a container generates.
+///
+/// A stress tool without resource limits declares chaos. With limits, only what can still take down a node that the pod
+/// is pinned to is evidence.
+pub(super) fn read(
+    program: &Program<'_>,
+    container: &Container<'_>,
+) -> Result<Findings, Unreadable> {
+    let mut found = Findings::default();
+    let field = &container.field;
     for command in stressing(container) {
-        faults.extend(loads(program, container, &command)?);
+        let faults = loads(program, field, &command)?;
+        if !BENCHMARKS.iter().any(|it| command.program().ends_with(it)) {
+            found.declared |= !has_limits(program, field);
+            if placement::is_pinned(program)? {
+                let harmful = faults.iter().filter(|it| it.effect.takes_down());
+                found.evidence.extend(harmful.cloned());
+            }
+        }
+        found.faults.extend(faults);
     }
-    Ok(faults)
+    Ok(found)
+}
+
+fn has_limits(program: &Program<'_>, container: &Field<'_>) -> bool {
+    let mut resources = LOADS.iter().map(|load| load.resource);
+    resources.any(|resource| program.is_bounded(container, resource))
 }
 
 /// The loads that a command makes.
@@ -107,7 +128,8 @@ pub(super) fn loads(
     let words = &command.words;
     let found: Vec<&Load> = LOADS.iter().filter(|load| load.is_asked(words)).collect();
     // Options that nobody knows may load anything.
-    let loads = if found.is_empty() {
+    let is_assumed = found.is_empty();
+    let loads = if is_assumed {
         LOADS.iter().collect()
     } else {
         found
@@ -117,7 +139,8 @@ pub(super) fn loads(
     let fault = |load: &Load| {
         let mut intensity = Intensity::default();
         (load.set)(&mut intensity, load.percent(words));
-        let bounded = program.is_bounded(container, load.resource);
+        let bounded = program.is_bounded(container, load.resource)
+            || is_assumed && has_limits(program, container);
         Fault {
             action: Action::NodeStress,
             // What takes more than its limit goes down itself, and its neighbours are slowed.
@@ -138,38 +161,55 @@ pub(super) fn loads(
     Ok(loads.into_iter().map(fault).collect())
 }
 
-/// The commands that make load.
-fn stressing(container: &Field<'_>) -> Vec<Command> {
-    let told = commands(container);
-    let is_untold = told.is_none();
-    let mut called = told.unwrap_or_default();
-    called.retain(|it| is_stressor(it.program()));
-    if !called.is_empty() {
-        return called;
-    }
-    let untold = if is_untold {
-        possible(container)
-    } else {
-        Vec::new()
+/// Returns the commands that generate load. Options and time limits that cannot be trusted are removed.
+fn stressing(container: &Container<'_>) -> Vec<Command> {
+    let (field, script) = (&container.field, &container.script);
+    let bare = |name: &str| Command {
+        words: vec![name.to_owned()],
+        ..Command::default()
     };
-    let by_image = of_image(image(container));
-    if by_image && untold.is_empty() {
-        return vec![Command {
-            words: words(container),
-            ..Command::default()
-        }];
+    let trusted = |command: &Command| {
+        let is_literal = command.words.iter().all(|word| is_literal(word));
+        let runs_once = !command.repeats && (script.is_complete() || script.commands.len() == 1);
+        if is_literal && runs_once {
+            command.clone()
+        } else {
+            bare(command.program())
+        }
+    };
+    let called = script
+        .commands
+        .iter()
+        .filter(|it| is_stressor(it.program()));
+    let mut called: Vec<Command> = called.map(trusted).collect();
+    let mut arguments = words(field);
+    let starts_shell = arguments
+        .first()
+        .is_some_and(|it| SHELLS.contains(&basename(it)));
+    let is_hidden = |it: &Command| !is_literal(it.program());
+    if called.is_empty() && is_stressor_image(image(field)) {
+        if !has_command(field) && !starts_shell {
+            arguments.insert(0, image(field).to_owned());
+            called.push(Command {
+                words: arguments,
+                ..Command::default()
+            });
+        } else if !script.is_complete() || script.commands.iter().any(is_hidden) {
+            called.push(bare(image(field)));
+        }
     }
-    // It runs, and how cannot be told: nor for how long, as a shell may run it again and again.
-    let may_run = untold.iter().any(may_load);
-    let runs = by_image || may_run || is_untold && mentions(container, UNMISTAKABLE);
-    runs.then(Command::default).into_iter().collect()
+    let unparsed = UNMISTAKABLE
+        .iter()
+        .filter(|it| mentions(&script.unparsed, &[it]));
+    called.extend(unparsed.map(|it| bare(it)));
+    called.retain(|it| !is_sql_client(it));
+    called
 }
 
-/// Whether what may be a command makes load. A comment may speak of stress; its options tell.
-fn may_load(command: &Command) -> bool {
-    let has_options = || command.words.iter().any(|word| word.starts_with('-'));
-    let program = command.program();
-    is_stressor(program) && (program != ENGLISH || has_options())
+/// Returns true for sysbench's database benchmarks, which load a server and not their node.
+fn is_sql_client(command: &Command) -> bool {
+    let is_sql = |word: &String| word.starts_with("--db-driver") || word.contains("oltp");
+    command.program().ends_with("sysbench") && command.words.iter().any(is_sql)
 }
 
 /// Whether a program makes load and nothing else.
@@ -178,7 +218,7 @@ pub(super) fn is_stressor(program: &str) -> bool {
 }
 
 /// Whether an image is of such a program: named like it, or ending so.
-fn of_image(image: &str) -> bool {
+pub(super) fn is_stressor_image(image: &str) -> bool {
     let ends = |name: &str| image.strip_suffix(name).is_some_and(|it| it.ends_with('-'));
     STRESSORS.iter().any(|row| image == row.0 || ends(row.0))
 }
@@ -245,22 +285,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_image_made_for_load_makes_it_whatever_its_script_hides() {
-        let container = json!({"image": "stress", "command": ["sh", "-c", "a $X"]});
-        assert_eq!(stressing(&Field::at("", &container)).len(), 1);
-    }
-
-    #[test]
-    fn stress_is_a_program_where_it_has_options() {
-        let loads = |text: &str| {
-            may_load(&Command {
-                words: text.split(' ').map(str::to_owned).collect(),
-                ..Command::default()
-            })
-        };
-        assert!(loads("fio job"));
-        assert!(loads("stress -c 1"));
-        assert!(!loads("stress test"));
+    fn a_stress_image_generates_load_unless_it_runs_another_program() {
+        for (container, expected) in [
+            (json!({"image": "stress", "args": ["-c", "1"]}), 1),
+            (json!({"image": "stress", "command": ["sh", "-c", "$X"]}), 1),
+            (json!({"image": "stress", "command": ["/srv/api"]}), 0),
+            (json!({"command": ["sysbench", "oltp_read_only", "run"]}), 0),
+            (json!({"command": ["sh", "-c", "echo stress -c 1"]}), 0),
+            (json!({"command": ["sh", "-c", "stress-ng 'x"]}), 1),
+        ] {
+            let parsed = Container::parse(&Field::at("", &container));
+            assert_eq!(stressing(&parsed).len(), expected, "{container}");
+        }
     }
 
     #[test]

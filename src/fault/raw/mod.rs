@@ -4,9 +4,12 @@
 //! Without a label or a program that gives it away, such an object looks like any other. What can be
 //! told of it by its effect on databases is judged by that; the rest is none of ours.
 
+mod apply;
 mod call;
 mod container;
 mod harm;
+mod findings;
+mod kinds;
 mod kubectl;
 mod load;
 mod partition;
@@ -15,62 +18,32 @@ mod placement;
 mod program;
 mod rights;
 mod script;
-mod shell;
 mod tool;
 mod volume;
 
-pub use partition::{LABELS as POLICY_LABELS, read_opened};
+pub use partition::read_opened;
 pub(super) use partition::{read_foreign, read_policy};
-pub(super) use program::read_program;
-pub(super) use shell::SHELLS;
+pub(super) use program::{read_program, read_suspicion};
+pub(crate) use rights::is_granted;
 
-use serde_json::Value;
-
+use crate::fault::labels::{PROGRAM_LABELS, declares_chaos};
 use crate::fault::writes::STOP_LABEL;
 use crate::fault::{Action, Aim, Effect, Fault, Intensity, Lifetime, Overlap};
-use crate::object::{Field, Object};
+use crate::object::Object;
 
-/// Labels that mark what runs programs as chaos. Others in use mark victims as well.
-pub const PROGRAM_LABELS: &[&str] = &["chaos-experiment", "chaos-type"];
-
-/// Where the labels of what an object makes stand.
-const OF_TEMPLATES: [&[&str]; 3] = [
-    &["spec", "template", "metadata", "labels"],
-    &["spec", "jobTemplate", "metadata", "labels"],
-    &[
-        "spec",
-        "jobTemplate",
-        "spec",
-        "template",
-        "metadata",
-        "labels",
-    ],
+/// Paths to the metadata of the Jobs and pods that an object creates.
+const TEMPLATE_METADATA: [&[&str]; 3] = [
+    &["spec", "template", "metadata"],
+    &["spec", "jobTemplate", "metadata"],
+    &["spec", "jobTemplate", "spec", "template", "metadata"],
 ];
 
-/// Whether an object says that it is chaos, and is none that Litmus makes for an engine, which is judged itself.
-fn marked(object: &Object) -> bool {
-    object.label(STOP_LABEL).is_none()
-        && PROGRAM_LABELS
-            .iter()
-            .any(|label| object.label(label).is_some())
-}
-
-/// Whether labels say that an object, or what it makes, is chaos. It is asked of all that is in a cluster, so that no
-/// path is written down for it.
-pub(super) fn is_marked(object: &Object) -> bool {
-    let says = |labels: &Value| {
-        let mut found = PROGRAM_LABELS.iter().filter_map(|label| labels.get(label));
-        found.any(|value| !value.is_null())
-    };
-    let mut templates = OF_TEMPLATES.iter();
-    marked(object) || templates.any(|path| object.at(path).is_some_and(says))
-}
-
-fn marked_template(template: &Field<'_>) -> bool {
-    let labels = template.get("metadata").get("labels");
-    PROGRAM_LABELS
-        .iter()
-        .any(|label| labels.get(label).is_set())
+/// Returns true if a label declares a workload, or what it creates, as chaos. The labels of a Litmus helper do not
+/// count: its ChaosEngine is judged instead.
+pub(crate) fn is_marked(object: &Object) -> bool {
+    let declares = |path: &[&str]| declares_chaos(object.at(path), PROGRAM_LABELS);
+    declares(&["metadata"]) && object.label(STOP_LABEL).is_none()
+        || TEMPLATE_METADATA.into_iter().any(declares)
 }
 
 /// A fault at `field`, which selects its victims when it runs.
@@ -90,7 +63,7 @@ fn fault(field: &str, (action, effect): (Action, Effect), aim: Aim, lifetime: Li
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     use super::*;
 
@@ -105,5 +78,6 @@ mod tests {
         };
         assert!(is_marked(&job(&json!({"chaos-type": "network"}))));
         assert!(!is_marked(&job(&json!({"chaos-type": null}))));
+        assert!(!is_marked(&job(&json!({"chaos-experiment": "false"}))));
     }
 }

@@ -1,14 +1,12 @@
 //! Partitions: NetworkPolicies, and the policies of networks that are not understood.
 
+use crate::fault::labels::{POLICY_LABELS, declares_chaos};
 use crate::fault::workload::experiment;
 use crate::fault::{
     Action, Aim, Effect, Experiment, Fault, Intensity, Isolation, Lifetime, Namespaces,
     NetworkPolicy, Overlap, PodQuery, Reading, Surroundings, Target, Ties, Tool, litmus,
 };
 use crate::object::Object;
-
-/// Labels that mark a policy as chaos, whatever their value.
-pub const LABELS: &[&str] = &["chaos-experiment", "chaos-type", "chaos", "experiment"];
 
 /// Whom a policy that says nothing of chaos may cut off, and what that does to a member.
 const TIES: &[(Ties, Effect)] = &[
@@ -101,5 +99,5 @@ pub(in crate::fault) fn read_foreign(object: &Object) -> Reading {
 }
 
 fn marked(object: &Object) -> bool {
-    LABELS.iter().any(|label| object.label(label).is_some())
+    declares_chaos(object.at(&["metadata"]), POLICY_LABELS)
 }

@@ -3,8 +3,9 @@
 use super::program::Program;
 use crate::fault::{Listing, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable};
 use crate::object::Field;
-use crate::selector::{LabelSelector, Requirement, expressions};
+use crate::selector::{LabelSelector, Operator, Requirement, expressions};
 
+const HOSTNAME: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// The nodes that the pods may be placed on. What narrows the choice in a way that is not understood
@@ -23,6 +24,17 @@ pub(super) fn nodes(program: &Program<'_>) -> Result<NodeTarget, Unreadable> {
         mode: program.mode,
         field: name.path().to_owned(),
     })
+}
+
+/// Returns true if the pods are tied to particular nodes: by name, by hostname label, or by affinity to other pods.
+pub(super) fn is_pinned(program: &Program<'_>) -> Result<bool, Unreadable> {
+    let target = nodes(program)?;
+    let by_hostname = |it: &Requirement| it.key == HOSTNAME && it.operator == Operator::In;
+    let is_named = |query: NodeQuery| {
+        let mut requirements = query.labels.iter().flat_map(|it| &it.requirements);
+        !query.names.is_empty() || requirements.any(by_hostname)
+    };
+    Ok(target.hosting.is_some() || target.nodes.is_some_and(is_named))
 }
 
 fn named(names: Vec<String>) -> NodeQuery {
@@ -82,7 +94,7 @@ fn field_names(fields: &Field<'_>) -> Result<Option<Vec<String>>, Unreadable> {
 fn hosting(program: &Program<'_>) -> Result<Option<Selection>, Unreadable> {
     let affinity = program.pod.get("affinity").get("podAffinity");
     for term in affinity.get(REQUIRED).items()? {
-        if term.get("topologyKey").text()? != Some("kubernetes.io/hostname") {
+        if term.get("topologyKey").text()? != Some(HOSTNAME) {
             continue;
         }
         let listed = term.get("namespaces").texts()?.unwrap_or_default();

@@ -2,12 +2,14 @@
 
 use std::time::Duration;
 
-use super::{load, marked, marked_template, script, tool, volume};
+use super::container::{Container, names, words};
+use super::findings::Findings;
+use super::{is_marked, load, script, tool, volume};
 use crate::calendar::Dialect;
 use crate::fault::rhythm::{self, Rhythm};
-use crate::fault::workload::experiment;
+use crate::fault::workload::{experiment, image};
 use crate::fault::{
-    Experiment, Fault, Lifetime, Mode, Note, Reading, Recurrence, Surroundings, Tool, Unreadable,
+    Experiment, Lifetime, Mode, Note, Reading, Recurrence, Surroundings, Tool, Unreadable,
 };
 use crate::object::{Field, Object, ObjectRef};
 
@@ -43,74 +45,45 @@ pub(super) struct Program<'a> {
     pub(super) surroundings: &'a Surroundings,
 }
 
-/// What programs do.
-#[derive(Default)]
-pub(super) struct Findings {
-    pub(super) faults: Vec<Fault>,
-    pub(super) notes: Vec<Note>,
-    /// Whether something in it can be meant for nothing but chaos.
-    pub(super) declared: bool,
-}
-
-impl Findings {
-    /// Faults of what is judged by its effect.
-    pub(super) fn of(faults: Vec<Fault>) -> Self {
-        Self {
-            faults,
-            ..Self::default()
-        }
-    }
-
-    pub(super) fn add(&mut self, more: Self) {
-        self.faults.extend(more.faults);
-        self.notes.extend(more.notes);
-        self.declared |= more.declared;
-    }
-
-    fn read(self, object: &Object) -> Option<Experiment> {
-        let found = !self.faults.is_empty();
-        found.then(|| Experiment {
-            notes: self.notes,
-            declared: self.declared,
-            ..experiment(object, Tool::Kubernetes, self.faults)
-        })
-    }
-}
-
-/// Reads the programs that a workload runs.
+/// Reads the programs of a workload: their worst case if it declares itself as chaos, otherwise the evidence.
 pub(in crate::fault) fn read_program(object: &Object, surroundings: &Surroundings) -> Reading {
-    let reference = object.reference();
-    match (reference.group.as_str(), reference.kind.as_str()) {
-        ("", "Pod") => read_pod(object, surroundings),
-        ("batch", "Job") => read_job(object, surroundings),
-        ("batch", "CronJob") => read_cron_job(object, surroundings),
-        // It is on every node that its selector allows.
-        ("apps", "DaemonSet") => read_workload(object, surroundings, Mode::All),
-        _ => {
-            let replicas = object.spec().get("replicas").integer()?.unwrap_or(1);
-            let replicas = Mode::Fixed(u64::try_from(replicas).unwrap_or(0).max(1));
-            read_workload(object, surroundings, replicas)
-        }
+    let found = match Program::of(object, surroundings).and_then(|it| it.findings()) {
+        Ok(found) => found,
+        // A malformed field is for the API server to reject. It is not evidence.
+        Err(_) if !is_marked(object) => return Ok(None),
+        Err(error) => return Err(error),
+    };
+    if found.declared || found.evidence == found.faults {
+        return to_experiment(object, found);
     }
+    to_experiment(object, Findings::possible(found.evidence))
 }
 
-/// Reads a Pod.
-fn read_pod(object: &Object, surroundings: &Surroundings) -> Reading {
-    let owner = object.controller().map(|(kind, _)| kind);
-    let owned = owner.is_some_and(|kind| APPLICATIONS.contains(&kind));
-    let ours = owner.is_none_or(|kind| OWNERS.contains(&kind));
-    let program = Program {
-        namespace: &object.reference().namespace,
-        pod: object.spec(),
-        job: None,
-        mode: Mode::Fixed(1),
-        marked: marked(object) && !owned,
-        alone: owner != Some("Job"),
-        serves: owned,
-        own: ours.then(|| makers(object)),
-        surroundings,
+/// Reads the worst case of a workload that does not declare itself as chaos, if that exceeds the evidence.
+pub(in crate::fault) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Reading {
+    let found = Program::of(object, surroundings)?.findings()?;
+    if found.declared || found.evidence == found.faults {
+        return Ok(None);
+    }
+    to_experiment(object, found)
+}
+
+fn to_experiment(object: &Object, found: Findings) -> Reading {
+    if found.faults.is_empty() {
+        return Ok(None);
+    }
+    let mut read = Experiment {
+        notes: found.notes,
+        declared: found.declared,
+        ..experiment(object, Tool::Kubernetes, found.faults)
     };
-    Ok(program.findings()?.read(object))
+    if object.reference().group == "batch" {
+        let scheduled = schedule(object, &mut read);
+        if read.declared {
+            scheduled?;
+        }
+    }
+    Ok(Some(read))
 }
 
 /// What makes the pods of an object: itself, and the Job or CronJob that makes it.
@@ -125,47 +98,22 @@ fn makers(object: &Object) -> Vec<ObjectRef> {
     [own.clone()].into_iter().chain(above).collect()
 }
 
-/// Reads a Job.
-fn read_job(object: &Object, surroundings: &Surroundings) -> Reading {
+/// Records whether a Job or CronJob is suspended, and when a CronJob runs.
+fn schedule(object: &Object, read: &mut Experiment) -> Result<(), Unreadable> {
     let spec = object.spec();
-    let ours = object.controller().is_none_or(|it| OWNERS.contains(&it.0));
-    let program = Program {
-        marked: marked(object) || marked_template(&spec.get("template")),
-        own: ours.then(|| makers(object)),
-        ..Program::of_job(object, &spec, surroundings)?
-    };
-    let suspended = spec.get("suspend").boolean()?.unwrap_or(false);
-    Ok(program.findings()?.read(object).map(|read| Experiment {
-        dormant: suspended,
-        ..read
-    }))
-}
-
-/// Reads a CronJob.
-fn read_cron_job(object: &Object, surroundings: &Surroundings) -> Reading {
-    let spec = object.spec();
-    let template = spec.get("jobTemplate");
-    let job = template.get("spec");
-    let by_label = [&template, &job.get("template")];
-    let ours = object.controller().is_none();
-    let program = Program {
-        marked: marked(object) || by_label.into_iter().any(marked_template),
-        own: ours.then(|| makers(object)),
-        ..Program::of_job(object, &job, surroundings)?
-    };
-    let Some(mut read) = program.findings()?.read(object) else {
-        return Ok(None);
-    };
+    let suspended = spec.get("suspend");
+    read.dormant = suspended.boolean()?.unwrap_or(false);
+    if object.reference().kind != "CronJob" {
+        return Ok(());
+    }
     let recurrence = cron(&spec)?;
     Rhythm {
         gap: recurrence.shortest_gap,
         allows_overlap: allows_overlap(&spec.get("concurrencyPolicy"))?,
     }
     .stack(&mut read.faults);
-    let suspended = spec.get("suspend");
-    let dormant = suspended.boolean()?.unwrap_or(false);
-    let deadline = spec.get("startingDeadlineSeconds");
-    if dormant && deadline.integer()?.is_none() {
+    read.schedule = Some(recurrence);
+    if read.dormant && spec.get("startingDeadlineSeconds").integer()?.is_none() {
         read.notes.push(Note {
             field: suspended.path().to_owned(),
             message: "without startingDeadlineSeconds, a run that was missed starts as soon as it \
@@ -173,11 +121,7 @@ fn read_cron_job(object: &Object, surroundings: &Surroundings) -> Reading {
                 .to_owned(),
         });
     }
-    Ok(Some(Experiment {
-        schedule: Some(recurrence),
-        dormant,
-        ..read
-    }))
+    Ok(())
 }
 
 fn cron(spec: &Field<'_>) -> Result<Recurrence, Unreadable> {
@@ -195,41 +139,37 @@ fn allows_overlap(field: &Field<'_>) -> Result<bool, Unreadable> {
     }
 }
 
-/// Reads a workload: a label on it marks a victim, unless it runs what only chaos does.
-fn read_workload(object: &Object, surroundings: &Surroundings, mode: Mode) -> Reading {
-    let spec = object.spec();
-    let template = spec.get("template");
-    let ours = object.controller().is_none();
-    let program = Program {
-        namespace: &object.reference().namespace,
-        pod: template.get("spec"),
-        job: None,
-        mode,
-        marked: marked(object) || marked_template(&template),
-        alone: false,
-        serves: true,
-        own: ours.then(|| makers(object)),
-        surroundings,
-    };
-    Ok(program.findings()?.read(object))
-}
-
 impl<'a> Program<'a> {
-    fn of_job(
-        object: &'a Object,
-        job: &Field<'a>,
-        surroundings: &'a Surroundings,
-    ) -> Result<Self, Unreadable> {
-        let parallel = job.get("parallelism").integer()?.unwrap_or(1);
+    fn of(object: &'a Object, surroundings: &'a Surroundings) -> Result<Self, Unreadable> {
+        let (spec, kind) = (object.spec(), object.reference().kind.as_str());
+        let owner = object.controller().map(|(kind, _)| kind);
+        let job = match kind {
+            "Job" => Some(spec.clone()),
+            "CronJob" => Some(spec.get("jobTemplate").get("spec")),
+            _ => None,
+        };
+        let copies = |field: Field<'_>| {
+            let number = field.integer()?.unwrap_or(1);
+            Ok(Mode::Fixed(u64::try_from(number).unwrap_or(1).max(1)))
+        };
+        let mode = match (&job, kind) {
+            (Some(job), _) => copies(job.get("parallelism"))?,
+            (None, "DaemonSet") => Mode::All,
+            (None, _) => copies(spec.get("replicas"))?,
+        };
+        let is_pod = kind == "Pod";
+        let is_application_pod = is_pod && owner.is_some_and(|it| APPLICATIONS.contains(&it));
+        let may_have_owner = |it: &str| (is_pod || kind == "Job") && OWNERS.contains(&it);
+        let template = job.as_ref().unwrap_or(&spec).get("template");
         Ok(Self {
             namespace: &object.reference().namespace,
-            pod: job.get("template").get("spec"),
-            job: Some(job.clone()),
-            mode: Mode::Fixed(u64::try_from(parallel).unwrap_or(1).max(1)),
-            marked: false,
-            alone: false,
-            serves: false,
-            own: None,
+            pod: if is_pod { spec } else { template.get("spec") },
+            mode,
+            marked: is_marked(object) && !is_application_pod,
+            alone: is_pod && owner != Some("Job"),
+            serves: is_application_pod || !is_pod && job.is_none(),
+            own: owner.is_none_or(may_have_owner).then(|| makers(object)),
+            job,
             surroundings,
         })
     }
@@ -259,22 +199,22 @@ impl<'a> Program<'a> {
                 found.add(self.container(&container)?);
             }
         }
-        found.add(Findings::of(volume::read(self, !found.faults.is_empty())?));
+        found.add(volume::read(self, !found.faults.is_empty())?);
         found.declared |= self.marked && !found.faults.is_empty();
         Ok(found)
     }
 
     /// All that a container does: one program hides no other.
-    fn container(&self, container: &Field<'a>) -> Result<Findings, Unreadable> {
-        let loads = load::read(self, container)?;
-        let mut found = Findings {
-            declared: !loads.is_empty(),
-            ..Findings::of(loads)
-        };
-        found.add(tool::read(self, container)?);
-        found.add(script::read(self, container, !found.faults.is_empty())?);
-        if self.starts_anew(container)? {
-            self.go_on(container, &mut found)?;
+    fn container(&self, field: &Field<'a>) -> Result<Findings, Unreadable> {
+        if !self.marked && !is_worth_parsing(field) {
+            return Ok(Findings::default());
+        }
+        let container = Container::parse(field);
+        let mut found = load::read(self, &container)?;
+        found.add(tool::read(self, &container)?);
+        found.add(script::read(self, &container, !found.faults.is_empty())?);
+        if self.starts_anew(field)? {
+            self.go_on(field, &mut found)?;
         }
         Ok(found)
     }
@@ -296,7 +236,7 @@ impl<'a> Program<'a> {
     fn go_on(&self, container: &Field<'a>, found: &mut Findings) -> Result<(), Unreadable> {
         let (lasts, deadline) = (self.lifetime(None)?, self.deadline());
         let mut strikes = false;
-        for fault in &mut found.faults {
+        for fault in found.faults.iter_mut().chain(&mut found.evidence) {
             if fault.lifetime == Lifetime::Instant {
                 strikes = true;
                 deadline.path().clone_into(&mut fault.duration_field);
@@ -343,6 +283,19 @@ impl<'a> Program<'a> {
         let holder = self.job.as_ref().unwrap_or(&self.pod);
         holder.get("activeDeadlineSeconds")
     }
+}
+
+/// Returns true if a container mentions anything that a reader knows. Every pod of the cluster passes through here, and
+/// few scripts need parsing.
+fn is_worth_parsing(container: &Field<'_>) -> bool {
+    let image = image(container);
+    let is_known =
+        |name: &str| load::is_stressor(name) || tool::is_tool(name) || name == tool::ENTER;
+    is_known(image)
+        || load::is_stressor_image(image)
+        || script::RUNNERS.contains(&image)
+        || names(&words(container)).any(is_known)
+        || script::calls_api(container)
 }
 
 /// How often the program may run one after the other. A retry is one more.

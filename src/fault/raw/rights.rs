@@ -6,7 +6,8 @@ use super::fault;
 use super::harm::{GROUP, Harm, Permitted, Rule, everything, rules};
 use super::program::Program;
 use crate::fault::{
-    Aim, Fault, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery, Surroundings, Target,
+    Aim, Fault, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget, Permission, PodQuery,
+    Surroundings, Target,
 };
 use crate::object::{Field, Object};
 use crate::request::User;
@@ -55,6 +56,24 @@ pub(super) fn of(program: &Program<'_>, container: &Field<'_>) -> Option<Rights>
         account: account.user().name,
         rights,
     })
+}
+
+/// Returns whether the known RBAC objects grant a permission to a ServiceAccount; `None` if no binding is known.
+pub(crate) fn is_granted(
+    user: &User,
+    permission: &Permission,
+    around: &Surroundings,
+) -> Option<bool> {
+    (around.knows(ROLE_BINDING) || around.knows(CLUSTER_ROLE_BINDING)).then_some(())?;
+    let (namespace, name) = user.as_service_account()?;
+    let account = Account { namespace, name };
+    let local = permission.namespace.iter();
+    let local = local.flat_map(|it| around.within(ROLE_BINDING, it));
+    let mut bindings = around.all(CLUSTER_ROLE_BINDING).chain(local);
+    Some(bindings.any(|binding| {
+        let rules = || bound(binding, around).unwrap_or_default();
+        account.is_bound(binding) && rules().iter().any(|rule| rule.grants(permission))
+    }))
 }
 
 /// Whether a container can only have the token of an account that nobody knows: it is given Secrets, and no token of its
@@ -108,13 +127,21 @@ impl Account<'_> {
         let mut rights = BTreeSet::new();
         for binding in around.all(CLUSTER_ROLE_BINDING) {
             if self.is_bound(binding) {
-                add(&bound(binding, around), None, &mut rights);
+                add(
+                    &bound(binding, around).unwrap_or_else(everything),
+                    None,
+                    &mut rights,
+                );
             }
         }
         for binding in around.all(ROLE_BINDING) {
             if self.is_bound(binding) {
                 let place = binding.reference().namespace.clone();
-                add(&bound(binding, around), Some(&place), &mut rights);
+                add(
+                    &bound(binding, around).unwrap_or_else(everything),
+                    Some(&place),
+                    &mut rights,
+                );
             }
         }
         rights
@@ -147,21 +174,21 @@ impl Account<'_> {
     }
 }
 
-/// The rules that a binding gives. A role that is not there may be made later; those of Kubernetes
-/// itself are known by their names.
-fn bound(binding: &Object, around: &Surroundings) -> Vec<Rule> {
+/// Returns the rules that a binding gives; `None` if its role does not exist yet. The harmless built-in roles are known
+/// by name.
+fn bound(binding: &Object, around: &Surroundings) -> Option<Vec<Rule>> {
     let reference = binding.root().get("roleRef");
     let text = |key: &'static str| reference.get(key).text().ok().flatten().unwrap_or_default();
     let name = text("name");
     if text("kind") == "Role" {
         let place = &binding.reference().namespace;
         let role = around.find(ROLE, place, name);
-        return role.map_or_else(everything, rules);
+        return role.map(rules);
     }
     match around.find(CLUSTER_ROLE, "", name) {
-        Some(role) => aggregated(role, around),
-        None if name == "view" || name.starts_with("system:") => Vec::new(),
-        None => everything(),
+        Some(role) => Some(aggregated(role, around)),
+        None if name == "view" || name.starts_with("system:") => Some(Vec::new()),
+        None => None,
     }
 }
 

@@ -1,139 +1,138 @@
-//! Programs that ask the API server for harm: commands of kubectl as far as their text tells, and
-//! else whatever their account may do.
+//! What a script asks of the API server: the kubectl commands that can be parsed, and otherwise whatever RBAC permits
+//! its ServiceAccount.
 
 use std::time::Duration;
 
-use super::call::{leads_elsewhere, waits};
-use super::container::{commands, is_privileged, mention, mentions, possible, words};
+use super::call::{Reach, leads_elsewhere, selects_cluster, waits};
+use super::container::{CLIENTS, Container, is_privileged, mentions, words};
+use super::findings::Findings;
 use super::load::{is_stressor, seconds};
-use super::program::{Findings, Program};
-use super::shell::{Command, pieces};
+use super::program::Program;
 use super::tool::is_tool;
 use super::{kubectl, rights, volume};
 use crate::calendar::parse_duration;
+use crate::fault::shell::{Command, basename};
 use crate::fault::workload::image;
 use crate::fault::{Action, Fault, Lifetime, Note, Unreadable};
 use crate::object::Field;
 
-/// Programs that hurt nothing, whatever their words.
+/// Programs that harm nothing, whatever their arguments.
 const HARMLESS: &[&str] = &[
     "", ":", "[", "cd", "date", "echo", "exit", "false", "printf", "set", "sleep", "test", "true",
 ];
 
-/// The program that does nothing for a time.
-const PAUSE: &str = "sleep";
-
-/// Clients of the API server.
-const CLIENTS: &[&str] = &["kubectl", "oc"];
-/// The variable that names their configuration, and with it another account than that of the pod.
-const CONFIGURATION: &str = "KUBECONFIG";
-/// Programs that carry chaos out as a file says.
-const RUNNERS: &[&str] = &["chaostoolkit", "chaos-toolkit"];
-/// How a script speaks to the API server without a client.
-const BY_HAND: &[&str] = &[
+/// The environment variable that gives a client another identity than the pod's.
+const KUBECONFIG: &str = "KUBECONFIG";
+/// Subcommands of clients and cloud CLIs that change the current cluster or namespace.
+const CONTEXT_SWITCHES: &[&str] = &[
+    "get-credentials",
+    "set-context",
+    "update-kubeconfig",
+    "use-context",
+];
+/// Images that run chaos experiments from a file.
+pub(super) const RUNNERS: &[&str] = &["chaostoolkit", "chaos-toolkit"];
+/// Signs that a script calls the API server without a client.
+const DIRECT_ACCESS: &[&str] = &[
     "KUBERNETES_SERVICE_HOST",
     "kubernetes.default",
     "kubernetes.io/serviceaccount",
 ];
-/// Words of a client that take something away.
-const DESTRUCTIVE: &[&str] = &[
-    "-XDELETE", "DELETE", "cordon", "delete", "drain", "evict", "eviction", "scale", "taint",
-];
+/// Arguments with which a client takes something away.
+const DESTRUCTIVE: &[&str] = &["delete", "drain", "evict", "restart", "scale", "taint"];
+/// Their counterparts in an HTTP request.
+const DESTRUCTIVE_HTTP: &[&str] = &["-XDELETE", "DELETE", "eviction"];
 
-/// What a container asks of the API server. One that is marked as chaos may do whatever cannot be
-/// told, unless it is known already by what it does to its node; any other is judged where its text
-/// says that it takes something away.
+/// Reads the API requests of a container. `has_other_fault` is true if it is already known to disturb its node.
 pub(super) fn read(
     program: &Program<'_>,
-    container: &Field<'_>,
-    is_known: bool,
+    container: &Container<'_>,
+    has_other_fault: bool,
 ) -> Result<Findings, Unreadable> {
-    let runs_chaos = RUNNERS.contains(&image(container));
-    let asks = runs_chaos || asks(container);
-    // A label on what goes on for ever marks a victim, unless that asks for harm itself.
-    let means_other = program.serves || is_known;
-    let marked = program.marked && (asks || !means_other);
-    if !(marked || asks) {
+    let runs_chaos = RUNNERS.contains(&image(&container.field));
+    let calls_api = runs_chaos || calls_api(&container.field);
+    // On a long-running workload the label marks a victim, unless the workload calls the API server itself.
+    let marked = program.marked && (calls_api || !(program.serves || has_other_fault));
+    if !(marked || calls_api) {
         return Ok(Findings::default());
     }
-    let told = if runs_chaos {
-        Told::default()
-    } else {
-        told(program, container)?
-    };
-    if told.whole || !(marked || runs_chaos || takes_away(container)) {
-        return Ok(Findings::of(told.faults));
+    let (mut found, unresolved) = parsed(program, container)?;
+    let is_complete = unresolved.is_empty() && container.script.is_complete();
+    if runs_chaos || !is_complete && (marked || may_destroy(container, &unresolved)) {
+        found.add(bounded_by_rbac(program, container, calls_api)?);
     }
-    Ok(Findings {
-        declared: runs_chaos,
-        ..bounded(program, container, asks)?
+    found.declared |= runs_chaos;
+    Ok(found)
+}
+
+/// Returns true if the image or the command line refers to the API server.
+pub(super) fn calls_api(container: &Field<'_>) -> bool {
+    let words = words(container);
+    CLIENTS.contains(&image(container)) || mentions(&words, CLIENTS) || has_direct_access(&words)
+}
+
+fn has_direct_access(words: &[String]) -> bool {
+    let mut words = words.iter();
+    words.any(|word| DIRECT_ACCESS.iter().any(|it| word.contains(it)))
+}
+
+/// Returns true if an unresolved command or an unparsed line looks like a destructive API request.
+fn may_destroy(container: &Container<'_>, unresolved: &[&Command]) -> bool {
+    let is_direct = has_direct_access(&words(&container.field));
+    let commands = unresolved.iter().map(|it| request(it));
+    let lines = container.script.unparsed.iter().map(|it| vec![it.clone()]);
+    commands.chain(lines).any(|words| {
+        mentions(&words, CLIENTS) && mentions(&words, DESTRUCTIVE)
+            || is_direct && mentions(&words, DESTRUCTIVE_HTTP)
     })
 }
 
-/// Whether its text or its image speaks of the API server.
-fn asks(container: &Field<'_>) -> bool {
-    CLIENTS.contains(&image(container))
-        || mentions(container, CLIENTS)
-        || words(container)
-            .iter()
-            .any(|word| BY_HAND.iter().any(|it| word.contains(it)))
-}
-
-/// Whether what it asks of the API server takes something away.
-fn takes_away(container: &Field<'_>) -> bool {
-    let requests = requests(container);
-    requests.iter().any(|words| mention(words, DESTRUCTIVE))
-}
-
-/// What a text tells.
-#[derive(Default)]
-struct Told {
-    faults: Vec<Fault>,
-    /// Whether nothing in it may do something else.
-    whole: bool,
-}
-
-/// What the commands do, as far as each of them tells. Where they run once, what comes after a pause comes late.
-fn told(program: &Program<'_>, container: &Field<'_>) -> Result<Told, Unreadable> {
-    let Some(commands) = commands(container).or_else(|| by_image(container)) else {
-        return Ok(Told::default());
-    };
-    // What goes on by itself lasts until its end, however long it waits in between.
-    let once = !program.serves && !program.starts_anew(container)?;
+/// Reads each command by itself. Also returns the commands whose worst case is unknown.
+fn parsed<'c>(
+    program: &Program<'_>,
+    container: &'c Container<'_>,
+) -> Result<(Findings, Vec<&'c Command>), Unreadable> {
+    let field = &container.field;
+    // A container that is restarted lasts until its end, however long it waits in between.
+    let once = !program.serves && !program.starts_anew(field)?;
     let end = program.lifetime(None)?;
-    // Another configuration may name any namespace as the one that is meant.
-    let namespace = if is_elsewhere(container) {
+    // Another kubeconfig may have any namespace as its default.
+    let default = if has_other_identity(container) {
         ""
     } else {
         program.namespace
     };
-    let mut told = Told {
-        faults: Vec::new(),
-        whole: true,
-    };
-    let mut waited = Some(Duration::ZERO);
-    if once {
-        waited = total(earlier(program, container).iter().map(pauses));
-    }
-    for command in &commands {
+    let is_this_cluster = !uses_kubeconfig(field) && !mentions(&words(field), CONTEXT_SWITCHES);
+    let before = earlier(program, field).into_iter().filter(|_| once);
+    let mut waited = total(before.map(|it| pauses(&Container::parse(&it))));
+    let (mut found, mut unresolved) = (Findings::default(), Vec::new());
+    for command in &container.script.commands {
         let name = command.program();
         if once {
             waited = total([waited, pause(command)]);
         }
-        if HARMLESS.contains(&name) || is_stressor(name) || is_tool(name) {
-            continue;
+        let is_known = HARMLESS.contains(&name) || is_stressor(name) || is_tool(name);
+        let delay = waited.filter(|_| !(once && command.repeats));
+        let read = |namespace: &str, reach: Reach| {
+            CLIENTS.contains(&name).then_some(())?;
+            let faults = kubectl::read(namespace, command, field.path(), reach)?.into_iter();
+            Some(faults.map(|it| postponed(it, delay, program, end)))
+        };
+        let evidence = read(program.namespace, Reach::Certain)
+            .filter(|_| is_this_cluster && !command.words.iter().any(|it| selects_cluster(it)));
+        let evidence: Vec<Fault> = evidence.into_iter().flatten().collect();
+        let worst_case = read(default, Reach::Possible);
+        if worst_case.is_none() && !is_known || command.writes_file {
+            unresolved.push(command);
         }
-        let read = || kubectl::read(namespace, command, container.path());
-        let read = is_client(name).then(read).flatten();
-        told.whole &= read.is_some();
-        let faults = read.into_iter().flatten();
-        let late = |it| postponed(it, waited, (program, end));
-        told.faults.extend(faults.map(late));
+        let worst_case = worst_case.map_or_else(|| evidence.clone(), Iterator::collect);
+        found.faults.extend(worst_case);
+        found.evidence.extend(evidence);
     }
-    Ok(told)
+    Ok((found, unresolved))
 }
 
-/// The containers that have to end before this one starts. A sidecar goes on beside it.
+/// Returns the init containers that must finish before this container starts. Sidecars do not.
 fn earlier<'a>(program: &Program<'a>, container: &Field<'_>) -> Vec<Field<'a>> {
     let first = program.pod.get("initContainers").items();
     let before = first.unwrap_or_default().into_iter();
@@ -142,170 +141,134 @@ fn earlier<'a>(program: &Program<'a>, container: &Field<'_>) -> Vec<Field<'a>> {
     before.filter(ends).collect()
 }
 
-/// How long a container only waits; `None` where its text does not tell, as in a loop.
-fn pauses(container: &Field<'_>) -> Option<Duration> {
-    let Some(commands) = commands(container).or_else(|| by_image(container)) else {
-        let mut commands = possible(container).into_iter();
-        let waits = commands.any(|it| pause(&it) != Some(Duration::ZERO));
-        return (!waits).then_some(Duration::ZERO);
-    };
-    total(commands.iter().map(pause))
+/// Returns how long a container waits in total; `None` if that has no bound.
+fn pauses(container: &Container<'_>) -> Option<Duration> {
+    total(container.script.commands.iter().map(pause))
 }
 
-/// How long a command does nothing but wait; `None` where its words do not tell.
+/// Returns how long a command waits; `None` if that has no bound, as in a loop.
 fn pause(command: &Command) -> Option<Duration> {
     let own = match command.program() {
-        PAUSE => total(command.words.iter().skip(1).map(|word| length(word))),
-        name if is_client(name) => waits(&command.words),
+        "sleep" => total(command.words.iter().skip(1).map(|it| sleep_duration(it))),
+        name if CLIENTS.contains(&name) => waits(&command.words),
         _ => Some(Duration::ZERO),
     };
     let limit = command.limit.as_deref().and_then(seconds);
-    own.into_iter().chain(limit.map(Duration::from_secs)).min()
+    let once = own.into_iter().chain(limit.map(Duration::from_secs)).min();
+    once.filter(|it| it.is_zero() || !command.repeats)
 }
 
-/// A time as it is given to `sleep`.
-fn length(word: &str) -> Option<Duration> {
-    let counts_seconds = word.ends_with(|it: char| it.is_ascii_digit());
+fn sleep_duration(argument: &str) -> Option<Duration> {
+    let counts_seconds = argument.ends_with(|it: char| it.is_ascii_digit());
     let unit = if counts_seconds { "s" } else { "" };
-    parse_duration(&format!("{word}{unit}")).ok()
+    parse_duration(&format!("{argument}{unit}")).ok()
 }
 
-/// All of these times; `None` where one is not known.
 fn total(times: impl IntoIterator<Item = Option<Duration>>) -> Option<Duration> {
     let mut times = times.into_iter();
     times.try_fold(Duration::ZERO, |sum, time| Some(sum.saturating_add(time?)))
 }
 
-/// What strikes in an instant, but only after a pause, may do so until that is over, or the program is ended: nobody is
-/// asked again by then.
-fn postponed(
-    fault: Fault,
-    waited: Option<Duration>,
-    (program, end): (&Program<'_>, Lifetime),
-) -> Fault {
-    if fault.lifetime != Lifetime::Instant || waited == Some(Duration::ZERO) {
+/// Extends an instant fault that follows a delay until that delay or the pod ends: it is not judged again by then.
+fn postponed(fault: Fault, delay: Option<Duration>, program: &Program<'_>, end: Lifetime) -> Fault {
+    if fault.lifetime != Lifetime::Instant || delay == Some(Duration::ZERO) {
         return fault;
     }
     Fault {
-        lifetime: waited.map_or(Lifetime::Forever, Lifetime::For).min(end),
+        lifetime: delay.map_or(Lifetime::Forever, Lifetime::For).min(end),
         duration_field: program.deadline().path().to_owned(),
         ..fault
     }
 }
 
-/// The command of an image that runs its client with the words it is given.
-fn by_image(container: &Field<'_>) -> Option<Vec<Command>> {
-    let is_client = CLIENTS.contains(&image(container)) && !container.get("command").is_set();
-    let mut all = vec![CLIENTS[0].to_owned()];
-    all.extend(words(container));
-    is_client.then(|| {
-        vec![Command {
-            words: all,
-            ..Command::default()
-        }]
-    })
-}
-
-/// The words of each command that a container may run and what it reads, without those that it runs
-/// inside another pod: they ask nothing of the API server, unless they are a client's again.
-fn requests(container: &Field<'_>) -> Vec<Vec<String>> {
-    let mut requests: Vec<Vec<String>> = match commands(container).or_else(|| by_image(container)) {
-        Some(commands) => {
-            let texts = |it: Command| it.words.into_iter().chain(it.input).collect();
-            commands.into_iter().map(texts).collect()
-        }
-        None => pieces(&words(container)),
-    };
-    for words in &mut requests {
-        let inner = inside(words);
-        if !mention(inner, CLIENTS) {
-            let own = words.len().saturating_sub(inner.len());
-            words.truncate(own);
-        }
-    }
-    requests
-}
-
-/// What of these words a client runs inside another pod. Those that begin with an option are the rest
-/// of a command which holds a variable or another command.
-fn inside(words: &[String]) -> &[String] {
-    let dashes = words.iter().position(|word| word == "--");
-    let (own, inner) = words.split_at(dashes.unwrap_or(words.len()));
-    let is_rest = |word: &String| word.is_empty() || word.starts_with('-');
-    let mut asked = own.iter().skip_while(|word| !is_client(word));
-    if own.first().is_none_or(is_rest) || asked.any(|word| word == "exec") {
-        inner
+/// Returns the words and the input of a command, without what `kubectl exec` runs in another pod, unless that is a
+/// client too.
+fn request(command: &Command) -> Vec<String> {
+    let inner = exec_arguments(command);
+    let skipped = if mentions(inner, CLIENTS) {
+        0
     } else {
-        &[]
-    }
-}
-
-fn is_client(word: &str) -> bool {
-    let name = word.rsplit('/').next().unwrap_or_default();
-    CLIENTS.contains(&name)
-}
-
-/// Whether a client may leave the account of its pod, or its cluster. One inside another pod has the
-/// account of that.
-fn is_elsewhere(container: &Field<'_>) -> bool {
-    let variables = container.get("env").items().unwrap_or_default();
-    let is_set = |it: &Field<'_>| it.get("name").text().ok().flatten() == Some(CONFIGURATION);
-    let is_led = |words: &Vec<String>| {
-        let mut flags = words.iter().skip_while(|word| !is_client(word));
-        !inside(words).is_empty() || flags.any(|word| leads_elsewhere(word))
+        inner.len()
     };
-    variables.iter().any(is_set)
-        || mentions(container, &[CONFIGURATION])
-        || requests(container).iter().any(is_led)
+    let own = command.words.iter().take(command.words.len() - skipped);
+    own.chain(&command.input).cloned().collect()
 }
 
-/// What a program may do of which nothing can be told: what its account may. One that has its node
-/// in hand has the accounts of others as well, and one that is given another, nobody knows which. One that `asks` the API
-/// server has some account.
-fn bounded(
+/// Returns the command line that `kubectl exec` runs in another pod.
+fn exec_arguments(command: &Command) -> &[String] {
+    let dashes = command.words.iter().position(|word| word == "--");
+    let (own, inner) = command
+        .words
+        .split_at(dashes.unwrap_or(command.words.len()));
+    let is_exec = CLIENTS.contains(&command.program()) && own.iter().any(|word| word == "exec");
+    if is_exec { inner } else { &[] }
+}
+
+fn uses_kubeconfig(container: &Field<'_>) -> bool {
+    let variables = container.get("env").items().unwrap_or_default();
+    let is_set = |it: &Field<'_>| it.get("name").text().ok().flatten() == Some(KUBECONFIG);
+    variables.iter().any(is_set) || mentions(&words(container), &[KUBECONFIG])
+}
+
+/// Returns true if a client may use another identity than the pod's ServiceAccount, or another cluster.
+fn has_other_identity(container: &Container<'_>) -> bool {
+    let has_flag = |words: &mut dyn Iterator<Item = &str>| {
+        let is_client = |word: &str| CLIENTS.contains(&basename(word.trim_matches(['"', '\''])));
+        words.skip_while(|it| !is_client(it)).any(leads_elsewhere)
+    };
+    let in_command = |command: &Command| {
+        let words = request(command);
+        mentions(exec_arguments(command), CLIENTS)
+            || has_flag(&mut words.iter().flat_map(|it| it.split_whitespace()))
+    };
+    let mut unparsed = container.script.unparsed.iter();
+    uses_kubeconfig(&container.field)
+        || container.script.commands.iter().any(in_command)
+        || unparsed.any(|line| has_flag(&mut line.split_whitespace()))
+}
+
+/// Returns the worst case of an unknown script: what its ServiceAccount may do. With access to the node, or with another
+/// identity, that is anything.
+fn bounded_by_rbac(
     program: &Program<'_>,
-    container: &Field<'_>,
-    asks: bool,
+    container: &Container<'_>,
+    calls_api: bool,
 ) -> Result<Findings, Unreadable> {
     const WHAT: &str = "what this program does cannot be told from the object, so it may do \
                         anything the service account may";
     const WHO: &str = "what this program does cannot be told from the object, nor by which \
                        account, so it may do anything";
-    let field = container.path();
-    let untold = |what: &str| Findings::of(vec![Fault::untold(field, what)]);
-    let has_node = is_privileged(container) || program.sees_node() || volume::has_node(program);
-    if has_node {
-        return Ok(untold(WHAT));
+    let field = &container.field;
+    let unknown = |why: &str| Findings::possible(vec![Fault::untold(field.path(), why)]);
+    if is_privileged(field) || program.sees_node() || volume::has_node(program) {
+        return Ok(unknown(WHAT));
     }
-    if is_elsewhere(container) || asks && rights::is_anybody(program, container) {
-        return Ok(untold(WHO));
+    if has_other_identity(container) || calls_api && rights::is_anybody(program, field) {
+        return Ok(unknown(WHO));
     }
-    let lifetime = program.lifetime(None)?;
-    let untold = || untold(WHAT);
-    Ok(
-        rights::of(program, container).map_or_else(untold, |rights| Findings {
-            faults: hurried(rights.faults(field, lifetime), container),
-            notes: vec![Note {
-                field: field.to_owned(),
-                message: rights.sentence(),
-            }],
-            declared: false,
-        }),
-    )
-}
-
-/// These faults of a container, whose pods have no time to stop where it speaks of a deletion by force. A drain has
-/// the same word for something else.
-fn hurried(mut faults: Vec<Fault>, container: &Field<'_>) -> Vec<Fault> {
-    let requests = requests(container);
-    let says = |word: &str| requests.iter().any(|words| mention(words, &[word]));
-    if says("delete") && says("--force") {
-        let kills = faults.iter_mut().filter(|it| it.action == Action::PodKill);
-        for kill in kills {
+    let Some(rights) = rights::of(program, field) else {
+        return Ok(unknown(WHAT));
+    };
+    let mut faults = rights.faults(field.path(), program.lifetime(None)?);
+    if force_deletes(container) {
+        for kill in faults.iter_mut().filter(|it| it.action == Action::PodKill) {
             kill.intensity.grace = Some(Duration::ZERO);
         }
     }
-    faults
+    Ok(Findings {
+        notes: vec![Note {
+            field: field.path().to_owned(),
+            message: rights.sentence(),
+        }],
+        ..Findings::possible(faults)
+    })
+}
+
+/// Returns true if the script deletes with `--force`, which skips the grace period. For a drain the flag means
+/// something else.
+fn force_deletes(container: &Container<'_>) -> bool {
+    let mut requests = container.script.commands.iter().map(request);
+    requests.any(|words| mentions(&words, &["delete"]) && mentions(&words, &["--force"]))
 }
 
 #[cfg(test)]
@@ -314,89 +277,59 @@ mod tests {
 
     use super::*;
 
-    #[test]
-    fn only_exec_runs_words_inside_another_pod() {
-        let words = |text: &str| -> Vec<String> { text.split(' ').map(str::to_owned).collect() };
-        let exec = words("kubectl exec pg-0 -- reboot");
-        assert_eq!(inside(&exec), ["--", "reboot"]);
-        for text in [
-            "kubectl delete pod -- pg-0",
-            "exec kubectl delete pod -- pg-0",
-        ] {
-            assert!(inside(&words(text)).is_empty(), "{text}");
-        }
+    fn with_script<T>(script: &str, read: impl Fn(&Container<'_>) -> T) -> T {
+        let container = json!({"command": ["sh", "-c", script]});
+        read(&Container::parse(&Field::at("", &container)))
     }
 
     #[test]
-    fn a_deletion_by_force_leaves_no_time_to_stop_also_where_nobody_can_tell_of_what() {
-        let grace = |script: &str| {
-            let container = json!({"image": "kubectl", "command": ["sh", "-c", script]});
-            let kill = Fault {
-                action: Action::PodKill,
-                ..Fault::untold("", "")
-            };
-            let faults = hurried(vec![kill], &Field::at("", &container));
-            faults[0].intensity.grace
-        };
+    fn only_exec_runs_arguments_in_another_pod() {
+        let inner = |script| with_script(script, |it| exec_arguments(&it.script.commands[0]).len());
+        assert_eq!(inner("kubectl exec pg-0 -- reboot"), 2);
+        assert_eq!(inner("kubectl delete pod -- pg-0"), 0);
+        assert_eq!(inner("exec kubectl delete pod -- pg-0"), 0);
+    }
+
+    #[test]
+    fn force_skips_the_grace_period_only_for_deletions() {
+        assert!(with_script("kubectl delete $POD --force", force_deletes));
+        assert!(!with_script("kubectl delete $POD", force_deletes));
         let drain = "kubectl drain $NODE --force --delete-emptydir-data";
-        assert_eq!(grace("kubectl delete $POD --force"), Some(Duration::ZERO));
-        assert_eq!(grace("kubectl delete $POD"), None);
-        assert_eq!(grace(drain), None);
+        assert!(!with_script(drain, force_deletes));
     }
 
     #[test]
-    fn a_program_asks_the_api_server_by_its_image_or_its_words() {
+    fn api_access_is_detected_from_the_image_or_the_command_line() {
         for (container, expected) in [
             (json!({"image": "bitnami/kubectl:1.30"}), true),
             (json!({"command": ["kubectl", "get", "pods"]}), true),
-            (
-                json!({"args": ["https://kubernetes.default.svc/api"]}),
-                true,
-            ),
-            (
-                json!({"command": ["psql", "-c", "DELETE FROM orders"]}),
-                false,
-            ),
+            (json!({"args": ["https://kubernetes.default.svc"]}), true),
+            (json!({"command": ["psql", "-c", "DELETE FROM t"]}), false),
         ] {
-            let found = asks(&Field::at("", &container));
+            let found = calls_api(&Field::at("", &container));
             assert_eq!(found, expected, "{container}");
         }
     }
 
     #[test]
-    fn only_a_client_of_the_api_server_waits_where_its_words_say_so() {
-        let pause = |text: &str| {
-            let words = text.split(' ').map(str::to_owned).collect();
-            pause(&Command {
-                words,
-                ..Command::default()
-            })
-        };
-        let most = Duration::from_secs(30);
-        assert_eq!(pause("kubectl wait pod/pg-0"), Some(most));
-        assert_eq!(pause("redis-cli wait 1 0"), Some(Duration::ZERO));
+    fn waiting_has_no_bound_in_a_loop() {
+        for (script, seconds) in [
+            ("kubectl wait pod/pg-0; sleep 1m", Some(90)),
+            ("redis-cli wait 1 0", Some(0)),
+            ("for i in 1 2; do echo again; done", Some(0)),
+            ("until nc -z web 80; do sleep 1; done", None),
+            ("sleep $DELAY", None),
+        ] {
+            let expected = seconds.map(Duration::from_secs);
+            assert_eq!(with_script(script, pauses), expected, "{script}");
+        }
     }
 
     #[test]
-    fn how_long_a_loop_waits_is_known_only_where_nothing_in_it_does() {
-        let pauses = |script: &str| {
-            let container = json!({"command": ["sh", "-c", script]});
-            pauses(&Field::at("", &container))
-        };
-        let waits = "until nc -z web 80; do sleep 1; done";
-        assert_eq!(pauses(waits), None);
-        let speaks = "for i in 1 2; do echo again; done";
-        assert_eq!(pauses(speaks), Some(Duration::ZERO));
-    }
-
-    #[test]
-    fn only_the_flags_of_a_client_lead_it_to_another_account() {
-        let is_elsewhere = |script: &str| {
-            let container = json!({"command": ["sh", "-c", script]});
-            is_elsewhere(&Field::at("", &container))
-        };
-        assert!(is_elsewhere("kubectl --context other delete pod pg-0"));
-        let of_another = "redis-cli --user app ping; kubectl delete pod pg-0";
-        assert!(!is_elsewhere(of_another));
+    fn only_flags_of_a_client_change_its_identity() {
+        let changes = |script| with_script(script, has_other_identity);
+        assert!(changes("kubectl --context other delete pod pg-0"));
+        assert!(changes("kubectl --context other delete pod 'pg-0"));
+        assert!(!changes("redis-cli --user a ping; kubectl delete pod pg-0"));
     }
 }

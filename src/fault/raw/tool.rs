@@ -1,10 +1,11 @@
 //! Tools that disturb others on the node they run on: its network, its containers, its disks.
 
-use super::container::{commands, is_privileged, mentions, possible, words};
+use super::container::{Container, is_privileged, mentions, words};
+use super::findings::Findings;
 use super::load::{is_stressor, loads, seconds};
-use super::program::{Findings, Program};
-use super::shell::Command;
+use super::program::Program;
 use super::{fault, placement};
+use crate::fault::shell::{Command, is_literal};
 use crate::fault::workload::image;
 use crate::fault::{Action, Aim, Effect, Fault, Lifetime, Unreadable};
 use crate::object::Field;
@@ -42,7 +43,7 @@ const OVERWRITE: (Action, Effect) = (Action::DiskCorruption, Effect::Corrupting)
 const LOAD: (Action, Effect) = (Action::NodeStress, Effect::Degraded);
 
 const PUMBA_NAME: &str = "pumba";
-const ENTER: &str = "nsenter";
+pub(super) const ENTER: &str = "nsenter";
 const COPY: &str = "dd";
 
 /// Where data without an end comes from.
@@ -56,15 +57,8 @@ pub(super) fn is_tool(program: &str) -> bool {
 }
 
 /// What a container does to its node with these tools.
-pub(super) fn read(program: &Program<'_>, container: &Field<'_>) -> Result<Findings, Unreadable> {
-    let told = commands(container);
-    // Whom it enters there, nobody can tell.
-    let enters = told.is_none() && mentions(container, &[ENTER]);
-    let commands = told.unwrap_or_else(|| {
-        let mut untold = possible(container);
-        untold.retain(|command| command.program() != ENTER);
-        untold
-    });
+pub(super) fn read(program: &Program<'_>, parsed: &Container<'_>) -> Result<Findings, Unreadable> {
+    let (container, commands) = (&parsed.field, &parsed.script.commands);
     let mut found = Findings::default();
     let of_pumba = |command: &&Command| command.program() == PUMBA_NAME;
     for command in commands.iter().filter(of_pumba) {
@@ -78,10 +72,23 @@ pub(super) fn read(program: &Program<'_>, container: &Field<'_>) -> Result<Findi
         return Ok(found);
     }
     let own = Own { program, container };
-    for command in &commands {
-        found.faults.extend(own.disturbs(command)?);
+    for command in commands {
+        let runs_once = !command.repeats && parsed.script.is_complete();
+        let faults = own.disturbs(&Command {
+            limit: command.limit.clone().filter(|_| runs_once),
+            ..command.clone()
+        })?;
+        // An unknown program in the node's namespaces is a suspicion, and so is a fault on an arbitrary node.
+        let is_known = |it: &Fault| it.action != Action::ArbitraryCode && it.effect.takes_down();
+        let is_evidence = !faults.is_empty()
+            && faults.iter().all(is_known)
+            && command.words.iter().all(|word| is_literal(word))
+            && placement::is_pinned(program)?;
+        found.declared |=
+            command.program() == ENTER && faults.iter().any(|it| it.action == Action::NodeStress);
+        found.add(Findings::new(faults, is_evidence));
     }
-    if enters && program.sees_node() {
+    if mentions(&parsed.script.unparsed, &[ENTER]) && program.sees_node() {
         let aim = Aim::Nodes(placement::nodes(program)?);
         let entered = fault(container.path(), ANYTHING, aim, Lifetime::Forever);
         found.faults.push(entered);
@@ -103,7 +110,7 @@ fn pumba(
     let lifetime = program.lifetime(None)?;
     Ok(Findings {
         declared: true,
-        ..Findings::of(vec![fault(container.path(), kind, aim, lifetime)])
+        ..Findings::possible(vec![fault(container.path(), kind, aim, lifetime)])
     })
 }
 
@@ -150,6 +157,9 @@ impl Own<'_> {
             .skip_while(|it| it.starts_with('-') || it.chars().all(|c| c.is_ascii_digit()))
             .cloned()
             .collect();
+        if !command.words.iter().all(|word| is_literal(word)) || command.repeats {
+            return self.on_node(ANYTHING, Lifetime::Forever);
+        }
         let inner = Command {
             words: inner,
             limit: command.limit.clone(),

@@ -1,9 +1,11 @@
 //! Volumes that are not a program's own: the claim of a database, a directory of the node.
 
 use super::container::is_privileged;
+use super::findings::Findings;
 use super::program::Program;
 use super::{fault, placement};
-use crate::fault::{Action, Aim, Effect, Fault, Namespaces, PodQuery, Target, Unreadable};
+use crate::fault::shell::is_literal;
+use crate::fault::{Action, Aim, Effect, Namespaces, PodQuery, Target, Unreadable};
 use crate::object::Field;
 
 /// Directories of a node that hold nobody's data.
@@ -27,8 +29,8 @@ const DAMAGE: (Action, Effect) = (Action::DiskCorruption, Effect::Corrupting);
 /// What a program may damage through its volumes. Claims always count, because only a member of the
 /// database is meant to have its claim; directories of the node where something else says that it is
 /// chaos.
-pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Vec<Fault>, Unreadable> {
-    let mut faults = Vec::new();
+pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Findings, Unreadable> {
+    let mut found = Findings::default();
     for volume in program.pod.get("volumes").items().unwrap_or_default() {
         let name = name(&volume);
         if let Some(own) = &program.own
@@ -37,13 +39,14 @@ pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Vec<Fault>, 
         {
             let query = PodQuery {
                 namespaces: Namespaces::of(program.namespace),
-                claims: Some(vec![claim.to_owned()]),
+                claims: is_literal(claim).then(|| vec![claim.to_owned()]),
                 not_of: own.clone(),
                 ..PodQuery::default()
             };
             let lifetime = program.lifetime(None)?;
             let aim = Aim::Pods(Target::all_of(query, volume.path()));
-            faults.push(fault(volume.path(), DAMAGE, aim, lifetime));
+            let damage = vec![fault(volume.path(), DAMAGE, aim, lifetime)];
+            found.add(Findings::new(damage, is_literal(claim)));
         }
         // A socket holds no data; what is done through it is told by the program.
         let directory = of_node(&volume);
@@ -52,10 +55,12 @@ pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Vec<Fault>, 
         if is_chaos && directory.is_some() && is_written(program, &name) {
             let aim = Aim::Nodes(placement::nodes(program)?);
             let lifetime = program.lifetime(None)?;
-            faults.push(fault(volume.path(), DAMAGE, aim, lifetime));
+            found
+                .faults
+                .push(fault(volume.path(), DAMAGE, aim, lifetime));
         }
     }
-    Ok(faults)
+    Ok(found)
 }
 
 /// Whether it has its node in hand: by a directory it writes to, or by a socket, which obeys also

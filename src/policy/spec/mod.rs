@@ -54,6 +54,9 @@ pub struct BlastRadiusPolicySpec {
     /// How its violations count; absent: `Deny`.
     #[serde(default)]
     pub enforcement: EnforcementWord,
+    /// Enforcement for objects that do not declare themselves as chaos and whose effect cannot be determined, such as a script with run-time values and broad RBAC permissions. Never stricter than `enforcement`. Default: `Audit`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suspected_chaos: Option<EnforcementWord>,
     /// Whose pods; absent: all. Decided by the victim, never by where the chaos object lies.
     #[serde(default)]
     pub protects: Protects,

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use crate::backup;
 use crate::fault;
-use crate::inventory::{Group, Inventory, may_inject};
+use crate::inventory::{Group, Inventory, is_audited, may_inject};
 use crate::judge::{self, Verdict, as_written, judge_again, made_and_others, weigh};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
@@ -43,7 +43,7 @@ pub struct Judged {
     pub asked: BTreeSet<String>,
 }
 
-/// Those of these objects that are chaos and may still inject. What another of them makes, or a run of ours, is
+/// Those of these objects that are chaos and may still inject, or are suspected of it. What another of them makes, or a run of ours, is
 /// left out: it was judged as that.
 pub fn chaos<T>(
     objects: impl Iterator<Item = T>,
@@ -51,7 +51,11 @@ pub fn chaos<T>(
     inventory: &Inventory,
 ) -> Vec<T> {
     let of_others = |it: &Object| it.label(RUN_UID).is_some() || fault::is_internal(it);
-    let stays = |it: &Object| !it.is_leaving() && !of_others(it) && may_inject(it, inventory);
+    let stays = |it: &Object| {
+        !it.is_leaving()
+            && !of_others(it)
+            && (may_inject(it, inventory) || is_audited(it, inventory))
+    };
     let staying = objects.filter(|it| stays(of(it)));
     let (_, others) = made_and_others(staying.collect(), of);
     others

@@ -335,4 +335,7 @@ families! {
     /// What was left behind.
     Orphans => "firebreak_orphans", Kind::ByLeader, ["kind"],
         "Objects of runs that are over which could not be removed, and what others say is chaos and is older than an hour.";
+    /// Accounts that write like a chaos tool's controller and are not recognized as one.
+    UnrecognizedController => "firebreak_unrecognized_controller_timestamp_seconds", Kind::Gauge, ["account", "cause"],
+        "When an account last updated the status of a chaos object without being recognized as its controller, in seconds since 1970. The cause is RepeatedDenials or AuthorizationFailed.";
 }

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::fault::Accounts;
+use crate::fault::{Accounts, Recognition};
 use crate::inventory::{Cluster, Inventory};
 use crate::judge::{Decision, Verdict, judge};
 use crate::object::Object;
@@ -19,6 +19,14 @@ use crate::server::watch::policies;
 
 /// The version of the shape of these files.
 const VERSION: &str = "1";
+
+/// The values of `recognition`.
+pub(super) const RECOGNITIONS: [(&str, Recognition); 4] = [
+    ("Tool", Recognition::Tool),
+    ("Operator", Recognition::Operator),
+    ("Unrecognized", Recognition::Unrecognized),
+    ("Looping", Recognition::Looping),
+];
 
 /// A recorded review.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -45,6 +53,9 @@ pub struct Page {
     pub outdated: bool,
     /// The accounts that were known beside the usual ones.
     pub accounts: Known,
+    /// What authorization said about the sender. Absent: controllers were recognized by name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recognition: Option<String>,
     /// What others had been promised, and counted as live.
     pub promised: BlastLedgerSpec,
     /// The kinds that could not be listed.
@@ -103,6 +114,7 @@ impl Page {
             unavailable: None,
             outdated: false,
             accounts: Known::default(),
+            recognition: None,
             promised: BlastLedgerSpec::default(),
             unlisted: Vec::new(),
             listed: Vec::new(),
@@ -180,6 +192,10 @@ impl Page {
             None => cluster.inventory(),
         };
         let policies = policies(&cluster).with_accounts(Accounts { tools, operators });
+        let mut recognitions = RECOGNITIONS.iter();
+        let recognition = recognitions.find(|it| Some(it.0) == self.recognition.as_deref());
+        let policies =
+            policies.with_recognition(recognition.map_or(Recognition::ByName, |it| it.1));
         let policies = if self.outdated {
             policies.outdated()
         } else {
@@ -216,7 +232,8 @@ impl Scene {
         let mut view = self.view.clone();
         if let Some(policies) = policies {
             let accounts = view.policies.accounts().clone();
-            view.policies = policies.clone().with_accounts(accounts).into();
+            let policies = policies.with_recognition(view.policies.trust().recognition);
+            view.policies = policies.with_accounts(accounts).into();
         }
         let (request, now) = (&self.request, self.now);
         let alone = judge(&view.inventory, &view.policies, request, now);

@@ -4,7 +4,7 @@
 use serde_json::Value;
 
 use super::names::Names;
-use super::page::{Known, Page, Unlisted};
+use super::page::{Known, Page, RECOGNITIONS, Unlisted};
 use super::part::Part;
 use super::ring::Ring;
 use super::{Judged, Taken};
@@ -122,6 +122,10 @@ fn around(page: &mut Page, judged: &Judged, excerpts: &Excerpts) {
         tools: accounts.tools.clone(),
         operators: accounts.operators.clone(),
     };
+    let recognition = RECOGNITIONS
+        .iter()
+        .find(|it| it.1 == policies.trust().recognition);
+    page.recognition = recognition.map(|it| it.0.to_owned());
     page.unavailable = inventory.unavailable().map(str::to_owned);
     page.outdated = policies.is_outdated();
     page.promised = Ledger {

@@ -1,9 +1,8 @@
 //! Match conditions: the requests that the API server need not ask us about.
 //!
 //! They say in CEL a part of what `judge::occasion` says, and never more: a request that one of them
-//! keeps away would pass before anything is looked up. So they are no policy, only less traffic.
-
-use std::collections::BTreeSet;
+//! keeps away would pass before anything is looked up. So they are no policy, only less traffic. The validating webhooks
+//! trust no account by its name: controllers are recognized through `authorizer`.
 
 use crate::backup::OPT_OUT;
 use crate::fault;
@@ -45,6 +44,10 @@ pub enum Condition {
     Tainted,
     /// The object does not ask to be left without backups.
     NotOptedOut,
+    /// An Argo workflow is labelled as chaos.
+    DeclaredWorkflow,
+    /// An Argo workflow is not labelled as chaos.
+    UndeclaredWorkflow,
 }
 
 impl Condition {
@@ -59,8 +62,12 @@ impl Condition {
             Self::NotInternal => "not-internal-to-chaos-mesh",
             Self::NotLeaving | Self::NotGoing => "not-being-deleted",
             Self::NotLeavingAsItWas => "not-being-deleted-as-it-was",
-            Self::DeclaredNetwork | Self::DeclaredProgram => "says-that-it-is-chaos",
-            Self::UndeclaredNetwork | Self::UndeclaredProgram => "does-not-say-that-it-is-chaos",
+            Self::DeclaredNetwork | Self::DeclaredProgram | Self::DeclaredWorkflow => {
+                "says-that-it-is-chaos"
+            }
+            Self::UndeclaredNetwork | Self::UndeclaredProgram | Self::UndeclaredWorkflow => {
+                "does-not-say-that-it-is-chaos"
+            }
             Self::UnderstoodNetwork => "is-understood-or-says-that-it-is-chaos",
             Self::Changed => "spec-changed",
             Self::ChangedOrEnrolled => "spec-or-enrolment-changed",
@@ -92,6 +99,8 @@ impl Condition {
             }
             Self::DeclaredProgram => declared_program(),
             Self::UndeclaredProgram => format!("!({})", declared_program()),
+            Self::DeclaredWorkflow => labelled(fault::PROGRAM_LABELS),
+            Self::UndeclaredWorkflow => format!("!({})", labelled(fault::PROGRAM_LABELS)),
             Self::Changed => changed("spec"),
             Self::ChangedOrEnrolled => format!(
                 "{} || request.kind.group == 'apps' && ({})",
@@ -112,36 +121,20 @@ const CLUSTER: &str = "request.userInfo.username.startsWith('system:serviceaccou
     request.userInfo.username.startsWith('system:kube-') || \
     request.userInfo.username.startsWith('system:node:')";
 
-const CHAOS_MESH: &str = "chaos-mesh.org";
-/// The group whose specs its own tool may not change as it likes.
-const LITMUS: &str = "litmuschaos.io";
+/// A ServiceAccount that may delete pods in every namespace sends the request, as `judge::controller` checks it.
+const MAY_DELETE_PODS: &str = "request.userInfo.username.startsWith('system:serviceaccount:') && \
+    authorizer.group('').resource('pods').check('delete').allowed()";
 
 fn tool() -> String {
-    accounts(|_| true)
-}
-
-/// One of the accounts of tools asks that keep their books in such an API group.
-fn accounts(fits: impl Fn(&str) -> bool) -> String {
-    let rows = fault::TOOLS.iter().filter(|row| fits(row.1));
-    let names: Vec<&str> = rows.map(|row| row.0).collect();
+    let names: Vec<&str> = fault::TOOLS.iter().map(|row| row.0).collect();
     format!("request.userInfo.username in [{}]", quoted(&names))
 }
 
-/// A tool's controller writes into objects of its own API group.
-fn own(group: &str) -> String {
-    let keeper = accounts(|it| it == group);
-    format!("request.kind.group == '{group}' && {keeper}")
-}
-
-/// It keeps its books there, as far as `fault::is_bookkeeping` has not to look at what is written.
+/// A controller writes only the status and the finalizers, as in `fault::writes_only_status`.
 fn books() -> String {
-    let groups: BTreeSet<&str> = fault::TOOLS.iter().map(|row| row.1).collect();
-    let of = |group: &str| match group {
-        LITMUS => format!("{} && !({})", own(group), changed("spec")),
-        _ => own(group),
-    };
-    let each: Vec<String> = groups.into_iter().map(of).collect();
-    each.join(" || ")
+    let paths = ["spec", "metadata.labels", "metadata.annotations"];
+    let unchanged = paths.map(|path| format!("!({})", changed(path)));
+    format!("{} && {MAY_DELETE_PODS}", unchanged.join(" && "))
 }
 
 fn operator() -> String {
@@ -151,20 +144,33 @@ fn operator() -> String {
 
 fn internal() -> String {
     let kinds = quoted(fault::INTERNAL);
-    format!("{} && request.kind.kind in [{kinds}]", own(CHAOS_MESH))
+    format!(
+        "request.kind.group == 'chaos-mesh.org' && request.kind.kind in [{kinds}] && {MAY_DELETE_PODS}"
+    )
 }
 
+/// The pods of a database may inherit a chaos label from its custom resource, and must start while firebreak is down.
 fn declared_program() -> String {
+    let groups: Vec<&str> = fault::DATABASE_RESOURCES
+        .iter()
+        .map(|it| it.group)
+        .collect();
+    let of_database = format!(
+        "has(object.metadata.ownerReferences) && \
+         object.metadata.ownerReferences.exists(owner, owner.apiVersion.split('/')[0] in [{}])",
+        quoted(&groups)
+    );
     let labelled = labelled(fault::PROGRAM_LABELS);
-    format!("{labelled} && !({CLUSTER}) && !({})", operator())
+    format!("{labelled} && !({CLUSTER}) && !({of_database})")
 }
 
 fn labelled(labels: &[&str]) -> String {
-    let each = labels
-        .iter()
-        .map(|label| format!("'{label}' in object.metadata.labels"));
-    let any: Vec<String> = each.collect();
-    format!("has(object.metadata.labels) && ({})", any.join(" || "))
+    format!(
+        "has(object.metadata.labels) && [{}].exists(key, key in object.metadata.labels && \
+         !(object.metadata.labels[key] in [{}]))",
+        quoted(labels),
+        quoted(fault::NEGATIVE_VALUES)
+    )
 }
 
 /// Whether what stands at a path is another, or is there where it was not.

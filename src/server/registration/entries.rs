@@ -60,6 +60,31 @@ pub const ENTRIES: &[Entry] = &[
         ..ENTRY
     },
     Entry {
+        name: "declare.workflow",
+        operations: &["CREATE"],
+        guards: &[Guard::Workflow],
+        closed: true,
+        seconds: 5,
+        conditions: &[Condition::DeclaredWorkflow],
+        labels: fault::PROGRAM_LABELS,
+        ..ENTRY
+    },
+    // The chaos that an unlabelled workflow carries still fails closed, when the workflow applies it.
+    Entry {
+        name: "create.workflow",
+        operations: &["CREATE"],
+        guards: &[Guard::Workflow],
+        conditions: &[Condition::UndeclaredWorkflow],
+        ..ENTRY
+    },
+    Entry {
+        name: "update.workflow",
+        operations: &["UPDATE"],
+        guards: &[Guard::Workflow],
+        conditions: &[Condition::Changed],
+        ..ENTRY
+    },
+    Entry {
         name: "declare.network",
         operations: &["CREATE"],
         guards: &[Guard::Network, Guard::Foreign],
@@ -100,7 +125,7 @@ pub const ENTRIES: &[Entry] = &[
         operations: &["CREATE"],
         guards: &[Guard::Program],
         seconds: 1,
-        conditions: &[Condition::NotAnOperator, Condition::UndeclaredProgram],
+        conditions: &[Condition::UndeclaredProgram],
         spares: true,
         ..ENTRY
     },
@@ -109,7 +134,6 @@ pub const ENTRIES: &[Entry] = &[
         operations: &["CREATE"],
         guards: &[Guard::Workload],
         seconds: 1,
-        conditions: &[Condition::NotAnOperator],
         spares: true,
         ..ENTRY
     },
@@ -120,7 +144,6 @@ pub const ENTRIES: &[Entry] = &[
         seconds: 1,
         conditions: &[
             Condition::NotTheCluster,
-            Condition::NotAnOperator,
             Condition::NotLeavingAsItWas,
             Condition::ChangedOrEnrolled,
         ],
@@ -132,11 +155,7 @@ pub const ENTRIES: &[Entry] = &[
         operations: &["UPDATE"],
         guards: &[Guard::Node],
         seconds: 1,
-        conditions: &[
-            Condition::NotTheCluster,
-            Condition::NotATool,
-            Condition::Tainted,
-        ],
+        conditions: &[Condition::NotTheCluster, Condition::Tainted],
         ..ENTRY
     },
     Entry {
@@ -157,22 +176,13 @@ pub const DELETIONS: &[Removal] = &[
         name: "delete.pod",
         operation: "DELETE",
         resource: "pods",
-        conditions: &[
-            Condition::NotTheCluster,
-            Condition::NotAnOperator,
-            Condition::NotATool,
-            Condition::NotGoing,
-        ],
+        conditions: &[Condition::NotTheCluster, Condition::NotGoing],
     },
     Removal {
         name: "evict.pod",
         operation: "CREATE",
         resource: "pods/eviction",
-        conditions: &[
-            Condition::NotTheCluster,
-            Condition::NotAnOperator,
-            Condition::NotATool,
-        ],
+        conditions: &[Condition::NotTheCluster],
     },
 ];
 

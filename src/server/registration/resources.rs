@@ -1,7 +1,7 @@
 //! Every kind that is read or watched: how its resource is called, where its objects stand, and which
 //! requests about them are put before the webhook.
 
-use Guard::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Workload};
+use Guard::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Workflow, Workload};
 use Scope::{Any, Cluster, Namespaced};
 
 use super::unguarded::UNGUARDED;
@@ -69,6 +69,8 @@ pub enum Guard {
     Sanction,
     /// Known, and never in the way.
     Unguarded,
+    /// Argo workflows and their templates, most of which are not chaos.
+    Workflow,
 }
 
 /// Kind, resource, and where its objects stand.
@@ -130,7 +132,7 @@ const TABLE: &[(&str, Guard, &[Row])] = &[
     ),
     (
         "argoproj.io",
-        Chaos,
+        Workflow,
         &[
             ("CronWorkflow", "cronworkflows", Namespaced),
             ("Workflow", "workflows", Namespaced),

@@ -85,7 +85,7 @@ fn viewed() -> Value {
 
 /// What is ours of the whole cluster. The authority goes into our own webhooks, and into no other;
 /// which kinds are defined tells what there is to watch; and people see the status of our kinds, and what was
-/// denied.
+/// denied. SubjectAccessReviews recognize controllers.
 fn webhooks() -> Value {
     let group = "admissionregistration.k8s.io";
     let names = [NAME, "firebreak-deletions"];
@@ -112,6 +112,11 @@ fn webhooks() -> Value {
         definitions,
         rule("firebreak.dev", &told, &["patch"]),
         rule("events.k8s.io", &["events"], &["create", "patch"]),
+        rule(
+            "authorization.k8s.io",
+            &["subjectaccessreviews"],
+            &["create"]
+        ),
     ])
 }
 

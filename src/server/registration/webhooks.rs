@@ -8,6 +8,7 @@ use super::conditions::Condition;
 use super::entries::{DELETIONS, ENTRIES, Entry};
 use super::resources::{ANY, Guard, Resource, Scope, resources};
 use super::{NAME, NAMESPACE, annotations, labels};
+use crate::fault::NEGATIVE_VALUES;
 
 /// The end of the name of each of our webhooks, which has to be a domain.
 pub const DOMAIN: &str = "firebreak.dev";
@@ -112,8 +113,8 @@ fn plain(entry: &Entry) -> Vec<Value> {
     let labelled = |label: &&str| {
         let mut webhook = webhook(entry, &[]);
         webhook["name"] = json!(format!("{label}.{}.{DOMAIN}", entry.name));
-        webhook["objectSelector"] =
-            json!({"matchExpressions": [{"key": label, "operator": "Exists"}]});
+        webhook["objectSelector"] = json!({"matchExpressions": [{"key": label, "operator": "Exists"},
+                {"key": label, "operator": "NotIn", "values": NEGATIVE_VALUES}]});
         webhook
     };
     entry.labels.iter().map(labelled).collect()

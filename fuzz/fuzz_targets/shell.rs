@@ -1,0 +1,22 @@
+//! Any text as the script of a Job and of an Argo step: reading it ends, does not panic, and gives the same result twice.
+
+#![no_main]
+
+use firebreak::fault::{self, Surroundings};
+use firebreak::object::Object;
+use libfuzzer_sys::fuzz_target;
+use serde_json::json;
+
+fuzz_target!(|script: &str| {
+    let container = json!({"name": "main", "image": "kubectl", "command": ["sh", "-c", script]});
+    let metadata = json!({"name": "x", "namespace": "db", "labels": {"chaos-type": "drill"}});
+    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata,
+        "spec": {"template": {"spec": {"containers": [container]}}}});
+    let workflow = json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow", "metadata": metadata,
+        "spec": {"entrypoint": "main", "templates": [{"name": "main", "container": container}]}});
+    for value in [job, workflow] {
+        let object = Object::new(value).expect("an object");
+        let read = || fault::read(&object, Surroundings::NONE);
+        assert_eq!(read(), read());
+    }
+});

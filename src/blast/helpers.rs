@@ -1,0 +1,71 @@
+//! Finds the pods that a database depends on without being its members: its operator and the cluster DNS.
+
+use crate::fault::{Listing, PodQuery, Selection};
+use crate::inventory::{Group, Inventory, PodId, View};
+use crate::selector::{LabelSelector, Operator, Requirement};
+
+const NAME: &str = "app.kubernetes.io/name";
+
+/// What the pods of a database's operator are called, by the API group of the database.
+const OPERATORS: &[(&str, &[&str])] = &[
+    ("acid.zalan.do", &["postgres-operator"]),
+    ("k8s.mariadb.com", &["mariadb-operator"]),
+    ("mysql.oracle.com", &["mysql-operator"]),
+    (
+        "pgv2.percona.com",
+        &["percona-postgresql-operator", "pg-operator"],
+    ),
+    (
+        "postgres-operator.crunchydata.com",
+        &["pgo", "postgres-operator"],
+    ),
+    ("postgresql.cnpg.io", &["cloudnative-pg"]),
+    (
+        "ps.percona.com",
+        &["percona-server-mysql-operator", "ps-operator"],
+    ),
+    (
+        "psmdb.percona.com",
+        &["percona-server-mongodb-operator", "psmdb-operator"],
+    ),
+    (
+        "pxc.percona.com",
+        &["percona-xtradb-cluster-operator", "pxc-operator"],
+    ),
+];
+
+/// Labels that tell who resolves names.
+pub(super) const RESOLVERS: &[(&str, &[&str])] = &[
+    ("k8s-app", &["kube-dns", "coredns", "node-local-dns"]),
+    (NAME, &["coredns"]),
+];
+
+/// The pods of a database's operator, where that is known.
+pub(super) fn operators(inventory: &Inventory, group: &Group) -> Vec<PodId> {
+    let row = OPERATORS
+        .iter()
+        .find(|row| row.0 == group.api_group.as_str());
+    row.map_or_else(Vec::new, |row| labelled(inventory, &[(NAME, row.1)]))
+}
+
+/// The pods with one of these values of one of these labels, in any namespace.
+pub(super) fn labelled(inventory: &Inventory, labels: &[(&str, &[&str])]) -> Vec<PodId> {
+    let query = |(key, values): &(&str, &[&str])| {
+        let requirement = Requirement {
+            key: (*key).to_owned(),
+            operator: Operator::In,
+            values: values.iter().map(|value| (*value).to_owned()).collect(),
+        };
+        PodQuery {
+            labels: LabelSelector {
+                requirements: vec![requirement],
+            },
+            ..PodQuery::default()
+        }
+    };
+    let selection = Selection {
+        queries: labels.iter().map(query).collect(),
+        list: Listing::WithRepeats,
+    };
+    inventory.select(&selection, View::Now).pods
+}

@@ -1,0 +1,37 @@
+//! `kubectl apply` of a here-document.
+
+use super::call::Call;
+use crate::fault::shell::is_literal;
+use crate::fault::{Fault, Namespaces, Surroundings};
+use crate::object::Object;
+use crate::yaml;
+
+impl Call<'_> {
+    /// The objects of a here-document. One that runs programs is as untold as they are.
+    pub(super) fn apply(&self, text: &str) -> Option<Vec<Fault>> {
+        const PROGRAMS: &[&str] = &["", "apps", "batch", "argoproj.io"];
+        (self.file.as_deref() == Some("-") && is_literal(text)).then_some(())?;
+        let mut faults = Vec::new();
+        for document in yaml::read(text, yaml::LARGEST) {
+            let object = Object::new(document.ok()?.value).ok()?;
+            let object = match &self.namespaces {
+                Namespaces::Named(names) => object.in_namespace(names.first()?),
+                Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => object,
+            };
+            let group = object.reference().group.as_str();
+            // What has items is a list for a client, whatever its kind.
+            if PROGRAMS.contains(&group) || object.root().get("items").is_set() {
+                return None;
+            }
+            let read = crate::fault::read(&object, Surroundings::NONE).ok()??;
+            (read.schedule.is_none() && read.refusals.is_empty()).then_some(())?;
+            faults.extend(read.faults.into_iter().map(|it| Fault {
+                field: self.field.to_owned(),
+                duration_field: self.field.to_owned(),
+                later: true,
+                ..it
+            }));
+        }
+        Some(faults)
+    }
+}

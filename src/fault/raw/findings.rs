@@ -1,0 +1,41 @@
+//! What the containers of a pod do: the worst case, and the part of it for which there is evidence.
+
+use crate::fault::{Fault, Note};
+
+/// Faults found in one container or in several.
+#[derive(Default)]
+pub(super) struct Findings {
+    /// The worst case.
+    pub(super) faults: Vec<Fault>,
+    /// Parsed actions with a definite target.
+    pub(super) evidence: Vec<Fault>,
+    /// Explanations of the worst case.
+    pub(super) notes: Vec<Note>,
+    /// True if a container runs a program whose only purpose is chaos.
+    pub(super) declared: bool,
+}
+
+impl Findings {
+    /// Faults that may happen.
+    pub(super) fn possible(faults: Vec<Fault>) -> Self {
+        Self {
+            faults,
+            ..Self::default()
+        }
+    }
+
+    /// Faults that may happen, and that count as evidence if `is_evidence`.
+    pub(super) fn new(faults: Vec<Fault>, is_evidence: bool) -> Self {
+        Self {
+            evidence: faults.iter().filter(|_| is_evidence).cloned().collect(),
+            ..Self::possible(faults)
+        }
+    }
+
+    pub(super) fn add(&mut self, more: Self) {
+        self.faults.extend(more.faults);
+        self.evidence.extend(more.evidence);
+        self.notes.extend(more.notes);
+        self.declared |= more.declared;
+    }
+}

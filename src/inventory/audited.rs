@@ -1,0 +1,21 @@
+//! Which objects the audit judges in addition to live chaos.
+
+use super::Inventory;
+use super::live::{hits_a_database, is_finished};
+use crate::fault::{self, Experiment};
+use crate::object::Object;
+
+/// Returns true if the audit judges an object that does not declare itself as chaos: it may still run, and there is
+/// evidence in it or a suspicion.
+pub(crate) fn is_audited(object: &Object, inventory: &Inventory) -> bool {
+    let around = inventory.surroundings();
+    let is_evidence =
+        |it: Experiment| !it.declared && it.faults.iter().any(|it| hits_a_database(it, inventory));
+    let runs = fault::is_workload(object) || object.is("argoproj.io", "CronWorkflow");
+    runs && !is_finished(object)
+        && (fault::read(object, around)
+            .ok()
+            .flatten()
+            .is_some_and(is_evidence)
+            || fault::read_suspicion(object, around).is_some())
+}

@@ -1,0 +1,56 @@
+//! Which of a member's PVCs hold its data, as opposed to archives, dumps and other shared files.
+
+use super::{Inventory, Pod};
+
+/// Parts of a PVC name that mark it as something other than data.
+const AUXILIARY: &[&str] = &[
+    "archive", "backup", "config", "dump", "export", "import", "script", "snapshot", "tmp",
+];
+
+/// How likely a PVC is to hold a member's data, in ascending order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Likelihood {
+    Auxiliary,
+    SharedByMembers,
+    Exclusive,
+    /// Named after the member or its database, or after data.
+    Named,
+}
+
+impl Inventory {
+    /// Returns true if a pod mounts a PVC, and, for a database member, none of its other PVCs is more likely to hold its
+    /// data.
+    pub(super) fn holds_data(&self, pod: &Pod, claim: &str) -> bool {
+        if !pod.mounts(claim) {
+            return false;
+        }
+        if self.group(pod.group).database.is_none() {
+            return true;
+        }
+        // The PVCs that a StatefulSet would create for an assumed pod are not listed.
+        let least = if pod.assumed {
+            Likelihood::Exclusive
+        } else {
+            Likelihood::SharedByMembers
+        };
+        let all = pod.claims.iter().map(|it| self.likelihood(pod, it));
+        self.likelihood(pod, claim) >= all.fold(least, Ord::max)
+    }
+
+    fn likelihood(&self, pod: &Pod, claim: &str) -> Likelihood {
+        let group = self.group(pod.group);
+        let rest = claim.replace(pod.name.as_str(), "");
+        let rest = rest.replace(group.name.as_str(), "");
+        let mut parts = rest.split(['-', '.']).map(|it| it.trim_end_matches('s'));
+        let mut others = group.members.iter().map(|id| self.pod(*id));
+        if parts.any(|part| AUXILIARY.contains(&part)) {
+            Likelihood::Auxiliary
+        } else if others.any(|it| it.name != pod.name && it.claims.iter().any(|it| it == claim)) {
+            Likelihood::SharedByMembers
+        } else if rest != claim || rest.contains("data") || rest.ends_with("wal") {
+            Likelihood::Named
+        } else {
+            Likelihood::Exclusive
+        }
+    }
+}

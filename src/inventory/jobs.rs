@@ -1,0 +1,41 @@
+//! The Jobs and CronJobs that own the objects being judged.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::words::Text;
+use super::world::{World, namespace};
+use super::{Inventory, kinds};
+use crate::fault::is_labelled_as_chaos;
+use crate::object::Object;
+
+pub(super) fn jobs(world: &World<'_>) -> BTreeMap<Text, BTreeSet<Text>> {
+    let mut found = BTreeMap::<Text, BTreeSet<Text>>::new();
+    for job in world.workloads(kinds::JOB) {
+        let place = job.namespace.clone();
+        found.entry(place).or_default().insert(job.name.clone());
+    }
+    found
+}
+
+pub(super) fn chaos_cron_jobs(world: &World<'_>) -> BTreeSet<(String, String)> {
+    let labelled = world
+        .all(kinds::CRON_JOB)
+        .filter(|it| is_labelled_as_chaos(it));
+    let key = |it: &Object| (namespace(it).to_owned(), it.reference().name.clone());
+    labelled.map(key).collect()
+}
+
+impl Inventory {
+    /// Whether there is a Job of this name.
+    #[must_use]
+    pub fn has_job(&self, namespace: &str, name: &str) -> bool {
+        let jobs = self.placed.jobs.get(namespace);
+        jobs.is_some_and(|jobs| jobs.contains(name))
+    }
+
+    /// Returns true if a CronJob of this name is labelled as chaos.
+    pub(crate) fn is_chaos_cron_job(&self, namespace: &str, name: &str) -> bool {
+        let mut labelled = self.placed.chaos_cron_jobs.iter();
+        labelled.any(|it| it.0 == namespace && it.1 == name)
+    }
+}

@@ -1,0 +1,272 @@
+//! Recognizes the controllers of chaos tools and databases by what their ServiceAccounts are authorized to do.
+//!
+//! [`checks`] lists the permissions that would identify the sender of one request as a controller. The webhook resolves
+//! them with SubjectAccessReviews; without a cluster, the RBAC objects in the inventory decide.
+
+use std::collections::BTreeSet;
+
+use super::undeclared::is_member;
+use crate::blast;
+use crate::fault::{
+    self, Aim, DATABASE_RESOURCES, DatabaseResource, Namespaces, Permission, Recognition,
+    Surroundings,
+};
+use crate::inventory::Inventory;
+use crate::object::{Object, group_version};
+use crate::request::{Operation, Request, User};
+
+/// With more namespaces than this, the permission is checked cluster-wide.
+const MAX_NAMESPACES: usize = 16;
+
+/// One way for an account to be a controller.
+#[derive(Debug, Clone)]
+pub(crate) struct Check {
+    role: Recognition,
+    /// All of these must be granted.
+    required: Vec<Permission>,
+    /// A permission that only a wildcard rule grants. If it is granted, the others say nothing about the account.
+    wildcard: Option<Permission>,
+}
+
+impl Check {
+    fn tool(required: Vec<Permission>) -> Self {
+        Self {
+            role: Recognition::Tool,
+            required,
+            wildcard: None,
+        }
+    }
+
+    /// Returns every permission that the check depends on.
+    pub(crate) fn permissions(&self) -> impl Iterator<Item = &Permission> {
+        self.required.iter().chain(&self.wildcard)
+    }
+}
+
+/// Returns the role of the first check that holds; `None` if that depends on a permission that is unknown.
+pub(crate) fn recognize(
+    checks: &[Check],
+    is_granted: impl Fn(&Permission) -> Option<bool>,
+) -> Option<Recognition> {
+    let mut is_certain = true;
+    for check in checks {
+        let not_wildcard = check.wildcard.iter().map(|it| is_granted(it).map(|it| !it));
+        let answers: Vec<_> = check
+            .required
+            .iter()
+            .map(&is_granted)
+            .chain(not_wildcard)
+            .collect();
+        if answers.iter().all(|it| *it == Some(true)) {
+            return Some(check.role);
+        }
+        is_certain &= answers.contains(&Some(false));
+    }
+    is_certain.then_some(Recognition::Unrecognized)
+}
+
+/// Recognizes the sender of a request by the RBAC objects in the inventory; `None` if it has none.
+pub(crate) fn recognize_by_rbac(request: &Request, inventory: &Inventory) -> Option<Recognition> {
+    let is_granted =
+        |it: &Permission| fault::is_granted(&request.user, it, inventory.surroundings());
+    is_granted(&Permission::delete_pods(None))?;
+    recognize(&checks(request, inventory), is_granted)
+}
+
+/// Returns the ways in which the sender of a request could be a controller.
+pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
+    let user = &request.user;
+    if user.as_service_account().is_none() {
+        return Vec::new();
+    }
+    if is_removal(request) {
+        return removal_checks(request, inventory);
+    }
+    let Some(object) = &request.object else {
+        return Vec::new();
+    };
+    if fault::is_of_a_tool(object) || fault::acts_through_others(object) {
+        return tool_checks(
+            request.old_object.as_ref(),
+            object,
+            inventory.surroundings(),
+        );
+    }
+    if !fault::is_workload(object) {
+        return Vec::new();
+    }
+    let namespace = &object.reference().namespace;
+    if owner_group(object) == Some("argoproj.io") {
+        let workflows = Permission::new("update", "argoproj.io", "workflows", Some(namespace));
+        return vec![Check::tool(vec![
+            workflows,
+            Permission::delete_pods(Some(namespace)),
+        ])];
+    }
+    let is_here = |resource: &&DatabaseResource| {
+        let mut groups = inventory.groups_in(namespace);
+        inventory.unavailable().is_some()
+            || owner_group(object) == Some(resource.group)
+            || groups.any(|(_, group)| group.api_group == resource.group)
+    };
+    let operators = DATABASE_RESOURCES.iter().filter(is_here);
+    operators
+        .flat_map(|it| operator_checks(it, namespace, user))
+        .collect()
+}
+
+fn is_removal(request: &Request) -> bool {
+    request.subresource == "eviction"
+        || request.operation == Operation::Delete && request.target.kind == "Pod"
+}
+
+fn owner_group(object: &Object) -> Option<&str> {
+    let mut owners = object
+        .at(&["metadata", "ownerReferences"])?
+        .as_array()?
+        .iter();
+    let controller = owners.find(|it| it["controller"] == true)?;
+    Some(group_version(controller.get("apiVersion")?.as_str()?).0)
+}
+
+/// A write to a chaos object comes from its controller if the account may delete every pod that the write could affect:
+/// such an account gains nothing by forging it.
+fn tool_checks(old: Option<&Object>, new: &Object, around: &Surroundings) -> Vec<Check> {
+    let own = Some(new.reference().namespace.as_str()).filter(|it| !it.is_empty());
+    if old.is_none() && new.is("chaos-mesh.org", "WorkflowNode") {
+        // A node has no targets of its own, and its children may have any.
+        let mut namespaced = chaos_mesh_permissions(own);
+        namespaced.push(Permission::delete_pods(own));
+        let cluster_wide = vec![Permission::delete_pods(None)];
+        return vec![Check::tool(cluster_wide), Check::tool(namespaced)];
+    }
+    let selects = match old {
+        Some(old) => fault::may_select_again(old, new),
+        None if fault::is_internal(new) => false,
+        None if fault::maker_of(new, around).is_some() => true,
+        None => return Vec::new(),
+    };
+    let recorded = old.into_iter().chain([new]).flat_map(fault::recorded_pods);
+    let recorded = recorded.map(|pod| pod.map(|(namespace, _)| namespace.to_owned()));
+    let mut namespaces: BTreeSet<Option<String>> = recorded.collect();
+    if selects && !fault::is_internal(new) {
+        namespaces.extend(target_namespaces(new, around));
+    }
+    if namespaces.is_empty() {
+        namespaces.insert(own.map(str::to_owned));
+    }
+    if namespaces.contains(&None) || namespaces.len() > MAX_NAMESPACES {
+        namespaces = BTreeSet::from([None]);
+    }
+    let required = namespaces
+        .iter()
+        .map(|it| Permission::delete_pods(it.as_deref()));
+    vec![Check::tool(required.collect())]
+}
+
+/// Returns the namespaces that an object selects pods in; `None` stands for all.
+fn target_namespaces(object: &Object, around: &Surroundings) -> Vec<Option<String>> {
+    let Ok(read) = fault::read(object, around) else {
+        return vec![None];
+    };
+    let mut found = Vec::new();
+    for fault in read.iter().flat_map(|it| &it.faults) {
+        let targets = match &fault.aim {
+            Aim::Pods(target) | Aim::Each { target, .. } => vec![target],
+            Aim::Cut { from, to } => vec![from, to],
+            Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => return vec![None],
+        };
+        for query in targets.into_iter().flat_map(|it| &it.selection.queries) {
+            let Namespaces::Named(names) = &query.namespaces else {
+                return vec![None];
+            };
+            found.extend(names.iter().cloned().map(Some));
+        }
+    }
+    found
+}
+
+/// Everyone who deletes a pod is authorized to, so a controller is recognized by what only it needs: writing the status
+/// of its own resources.
+fn removal_checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
+    let (namespace, user) = (request.target.namespace.as_str(), &request.user);
+    let pod = inventory.find_pod(namespace, &request.target.name);
+    let Some(pod) = pod.filter(|it| is_member(*it, inventory)) else {
+        return Vec::new();
+    };
+    let database = inventory.group(inventory.pod(pod).group);
+    let operators = DATABASE_RESOURCES.iter();
+    let operators = operators.filter(|it| database.api_group == it.group);
+    let mut checks: Vec<Check> = operators
+        .flat_map(|it| operator_checks(it, namespace, user))
+        .collect();
+    let chaosblade = Permission::new("update", "chaosblade.io", "chaosblades/status", None);
+    for required in [chaos_mesh_permissions(Some(namespace)), vec![chaosblade]] {
+        checks.push(Check {
+            wildcard: (!fault::has_tool_name(user)).then(|| wildcard(namespace)),
+            ..Check::tool(required)
+        });
+    }
+    checks
+}
+
+/// Permissions of Chaos Mesh's controller in every installation mode. A tenant cannot grant the cluster-scoped one.
+fn chaos_mesh_permissions(namespace: Option<&str>) -> Vec<Permission> {
+    vec![
+        Permission::new(
+            "update",
+            "chaos-mesh.org",
+            "workflownodes/status",
+            namespace,
+        ),
+        Permission::new(
+            "create",
+            "authorization.k8s.io",
+            "subjectaccessreviews",
+            None,
+        ),
+    ]
+}
+
+/// Returns the checks that recognize the operator of a kind of database in a namespace.
+pub(crate) fn operator_checks(
+    resource: &DatabaseResource,
+    namespace: &str,
+    user: &User,
+) -> Vec<Check> {
+    let status = format!("{}/status", resource.plural());
+    let check = |scope: Option<&str>, wildcard| Check {
+        role: Recognition::Operator,
+        required: vec![Permission::new("patch", resource.group, &status, scope)],
+        wildcard,
+    };
+    let mut checks = vec![check(Some(namespace), Some(wildcard(namespace)))];
+    // An operator that is bound to cluster-admin differs from other administrators only by its name.
+    checks.extend(fault::has_operator_name(user).then(|| check(None, None)));
+    checks
+}
+
+fn wildcard(namespace: &str) -> Permission {
+    Permission::new(
+        "patch",
+        "wildcard.firebreak.dev",
+        "wildcards",
+        Some(namespace),
+    )
+}
+
+/// Returns true if a pod is removed, or a node changed, by the `chaosServiceAccount` of a live ChaosEngine that can reach
+/// it. The engine was judged with all that it does.
+pub(super) fn is_by_live_engine(request: &Request, inventory: &Inventory) -> bool {
+    let target = &request.target;
+    let pod = inventory.find_pod(&target.namespace, &target.name);
+    let mut live = inventory.active().iter().map(|it| &*it.experiment);
+    live.any(|engine| {
+        fault::is_account_of_engine(&request.user, &engine.object, inventory.surroundings()) && {
+            let blast = blast::measure(engine, inventory);
+            let mut nodes = blast.faults.iter().flat_map(|it| &it.nodes);
+            pod.is_some_and(|pod| blast.candidates.contains(&pod))
+                || target.kind == "Node" && nodes.any(|id| inventory.node(*id).name == target.name)
+        }
+    })
+}

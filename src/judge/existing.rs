@@ -1,0 +1,76 @@
+//! Requests that only continue what already runs. Denying them would stop a backup or a rollout without anyone having
+//! changed what it does, so their violations are warnings.
+
+use super::Court;
+use crate::blast::{self, FaultReach};
+use crate::fault::{self, Experiment, Fault, Tool};
+use crate::object::Object;
+
+const UNCHANGED: &str = "admitted because the update leaves the harmful part unchanged";
+const CHILD: &str = "admitted because its owner already exists and is not labelled as chaos";
+
+impl Court<'_> {
+    /// Returns why a request is admitted whatever it violates. `read` reads the old object as `experiment` was read.
+    pub(super) fn continues_existing(
+        self,
+        experiment: &Experiment,
+        object: &Object,
+        read: impl Fn(&Object) -> Option<Experiment>,
+    ) -> Option<&'static str> {
+        let Some(old) = &self.request.old_object else {
+            return self
+                .is_child_of_existing(experiment, object)
+                .then_some(CHILD);
+        };
+        self.request.object.as_ref()?;
+        let before = read(old)?;
+        let is_unchanged = if experiment.declared {
+            // What starts once, such as a chaos tool's experiment, starts again when it is changed.
+            let keeps_running = fault::is_workload(object) && !fault::runs_once(object);
+            keeps_running && !fault::arms(old, object) && is_same(experiment, &before)
+        } else {
+            self.is_within(experiment, &before)
+        };
+        let resumes = before.dormant && !experiment.dormant;
+        (is_unchanged && !resumes).then_some(UNCHANGED)
+    }
+
+    /// Returns true if a controller creates the object for an owner that is not labelled as chaos.
+    fn is_child_of_existing(self, experiment: &Experiment, object: &Object) -> bool {
+        let by_cluster = fault::is_system_account(&self.request.user);
+        match object.controller() {
+            Some(("CronJob", _)) if experiment.tool == Tool::Kubernetes => {
+                by_cluster && !fault::is_labelled_as_chaos(object)
+            }
+            Some(("CronWorkflow", _)) => self.is_by_tool() && !experiment.declared,
+            Some(_) => by_cluster && !experiment.declared,
+            None => false,
+        }
+    }
+
+    /// Returns true if every fault of `new` is one that `old` had, on no more pods and no more often.
+    fn is_within(self, new: &Experiment, old: &Experiment) -> bool {
+        let gap = |it: &Experiment| it.schedule.as_ref().map(|it| it.shortest_gap);
+        let [reaches, reached] = [new, old].map(|it| blast::measure(it, self.inventory).faults);
+        let is_known = |(fault, reach): (&Fault, &FaultReach)| {
+            old.faults.iter().zip(&reached).any(|(before, reached)| {
+                (fault.action, fault.effect) == (before.action, before.effect)
+                    && fault.intensity == before.intensity
+                    && fault.lifetime <= before.lifetime
+                    && reach.hits <= reached.hits
+                    && reach
+                        .candidates
+                        .iter()
+                        .all(|it| reached.candidates.contains(it))
+            })
+        };
+        gap(new) >= gap(old) && new.faults.iter().zip(&reaches).all(is_known)
+    }
+}
+
+fn is_same(new: &Experiment, old: &Experiment) -> bool {
+    old.declared
+        && new.faults == old.faults
+        && new.schedule == old.schedule
+        && new.refusals == old.refusals
+}

@@ -1,0 +1,54 @@
+//! Objects that do not declare themselves as chaos: they are denied only on evidence. Suspicion is an audit finding.
+
+use super::{Court, Verdict};
+use crate::blast;
+use crate::fault::{self, Aim, Experiment};
+use crate::inventory::{Inventory, PodId};
+use crate::object::Object;
+use crate::policy::{self, Enforcement};
+
+/// Returns the faults of an experiment that reach a database member; `None` if there are none.
+pub(super) fn evidence(mut experiment: Experiment, inventory: &Inventory) -> Option<Experiment> {
+    let blast = blast::measure(&experiment, inventory);
+    let mut reaches = blast.faults.iter();
+    experiment.faults.retain(|fault| {
+        let mut candidates = reaches.next().into_iter().flat_map(|it| &it.candidates);
+        candidates.any(|pod| is_member(*pod, inventory))
+            && !matches!(&fault.aim, Aim::Isolation(it) if !blast::certainly_isolates(it, inventory))
+    });
+    (!experiment.faults.is_empty()).then_some(experiment)
+}
+
+pub(super) fn is_member(pod: PodId, inventory: &Inventory) -> bool {
+    let group = inventory.group(inventory.pod(pod).group);
+    group.database.is_some() && group.members.contains(&pod)
+}
+
+impl Court<'_> {
+    /// Adds the findings on the worst case of an object to the verdict on its evidence.
+    pub(super) fn add_suspicion(self, verdict: &mut Verdict, object: &Object) {
+        let read = |it: &Object| fault::read_suspicion(it, self.inventory.surroundings());
+        let Some(experiment) = read(object) else {
+            return;
+        };
+        let blast = blast::measure(&experiment, self.inventory);
+        let mut findings =
+            policy::evaluate_suspicion(self.policies, &self.case(&experiment, &blast));
+        if findings.is_empty() {
+            return;
+        }
+        if self.continues_existing(&experiment, object, read).is_some() {
+            for finding in &mut findings {
+                finding.enforcement = finding.enforcement.min(Enforcement::Warn);
+            }
+        }
+        let warned = findings
+            .iter()
+            .filter(|it| it.enforcement == Enforcement::Warn);
+        verdict.warnings.extend(warned.map(super::explain::summary));
+        let mut violations = std::mem::take(&mut verdict.violations);
+        violations.extend(findings);
+        verdict.judged_as(violations);
+        verdict.passed = None;
+    }
+}
