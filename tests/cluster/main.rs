@@ -35,9 +35,11 @@ mod basics;
 mod bed;
 mod beds;
 mod bypasses;
+mod charts;
 #[path = "../../benches/cluster/mod.rs"]
 mod cluster;
 mod companions;
+mod controllers;
 mod databases;
 mod drains;
 mod endurance;
@@ -57,6 +59,7 @@ mod peers;
 mod playground;
 mod reading;
 mod removal;
+mod replay;
 mod reservations;
 mod restarts;
 mod rights;
@@ -104,6 +107,10 @@ const TESTS: &[Test] = tests! {
     kill_loop: a_guard_that_is_away_holds_up_no_controller,
         a_guard_that_never_answers_holds_up_no_controller,
         a_registration_that_fails_closed_on_updates_would_kill_again;
+    controllers: recorded_traffic_is_admitted_under_each_chart,
+        an_experiment_is_not_counted_against_itself_under_each_chart, operators_delete_their_pods_and_imitators_do_not,
+        tenant_with_a_controllers_name_cannot_forge_records, repeated_denials_end_and_are_reported,
+        failed_authorization_check_starts_no_loop, only_declared_chaos_waits_while_firebreak_is_down;
     reading: who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing;
     served: the_api_server_shows_who_it_is, somebody_else_is_not_answered;
     install: one_file_installs_everything_and_removes_it, the_cluster_goes_on_and_starts_anew_while_nobody_answers,

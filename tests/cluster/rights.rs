@@ -175,6 +175,20 @@ spec:
   until: 2026-01-02T00:00:00Z
 ";
 
+/// A ServiceAccount that changes a chaos object may be its controller, which a SubjectAccessReview decides.
+fn cause_an_access_review(bed: &Bed) {
+    let account = "system:serviceaccount:default:rights";
+    bed.may_do_everything(account);
+    let annotate = [
+        "annotate",
+        "podchaos",
+        "first",
+        "--namespace=guarded",
+        "note=1",
+    ];
+    bed.kubectl(&annotate).by(account).succeeds();
+}
+
 pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
     // An API server that starts refuses everybody until it has read who may do what.
     let before = bed.asked().len();
@@ -204,6 +218,7 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
     for _ in 0..2 {
         guarded.create("many", 2).unwrap_err();
     }
+    cause_an_access_review(bed);
     guarded.forget();
     let port = guarded.guards.balancer.port();
     let giving = bed.register(registrations("backups.yaml"), port, None);
