@@ -68,11 +68,16 @@ playground: ## start a real control plane with the example cluster and firebreak
 dashboard: ## start the same with a Prometheus that reads it and has the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
-lint: ## check format, lints, documentation, licences and duplicate dependencies
+lint: ## check format, lints, documentation, licences and duplicate dependencies (needs shellcheck)
 	cargo fmt --check
+	shellcheck --severity=warning $$(git grep -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
 	cargo clippy --locked --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
+
+compat: ## check that what was written against the last release, or stored by it, still works
+	cargo test --locked --test main -- compat:: released::
+	release/semver
 
 advisories: ## check the dependencies against the advisory database, which is downloaded
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
@@ -162,7 +167,8 @@ reproducible: ## build the static program twice, in two places, and fail where t
 	release/reproducible
 
 released: ## record what is installed now: later versions have to accept all that this one does
-	RELEASED=1 cargo test --locked --test main -- released::
+	RELEASED=1 cargo test --locked --test main -- compat:: released::
+	git rev-parse HEAD >tests/data/released/commit
 
 clean: ## remove what was built
 	cargo clean

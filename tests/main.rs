@@ -36,6 +36,7 @@ mod cli_runs;
 mod cli_schedule;
 mod clocks;
 mod command;
+mod compat;
 mod cron;
 mod configuration;
 mod databases;

@@ -52,8 +52,13 @@ pub fn judge(
         now,
     };
     let mut verdict = court.verdict();
-    if verdict.decision == Decision::Deny {
-        verdict.warnings.extend(court.controller_hint());
+    if verdict.decision == Decision::Deny
+        && let Some(hint) = court.controller_hint()
+        && let Some(last) = verdict.violations.last_mut()
+    {
+        // Controllers log the message of a denial, and not always its warnings.
+        let separator = if last.remedy.is_empty() { "" } else { "; " };
+        last.remedy = format!("{}{separator}{hint}", last.remedy);
     }
     verdict
 }
