@@ -343,7 +343,7 @@ pub(crate) fn the_chart_installs_the_same_and_leaves_nothing(bed: &Bed) {
     assert!(
         configuration
             .to_string()
-            .contains("not-a-chaos-tool-of-yours")
+            .contains("not-the-books-of-a-tool-of-yours")
     );
     let gone = bed
         .kubectl(&["get", CONFIGURATION, "firebreak-deletions"])

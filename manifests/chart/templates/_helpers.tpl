@@ -68,9 +68,6 @@ app.kubernetes.io/part-of: firebreak
 {{- if .matchConditions -}}
 {{- $conditions := .matchConditions -}}
 {{- range .matchConditions -}}
-{{- if and (eq .name "not-a-chaos-tool") $values.accounts.tools -}}
-{{- $conditions = append $conditions (dict "name" "not-a-chaos-tool-of-yours" "expression" (printf "!(request.userInfo.username in %s)" ($values.accounts.tools | toJson))) -}}
-{{- end -}}
 {{- if and (eq .name "not-the-books-of-a-chaos-tool") $values.accounts.tools -}}
 {{- $conditions = append $conditions (dict "name" "not-the-books-of-a-tool-of-yours" "expression" (printf "!(request.userInfo.username in %s) || request.kind.group == 'litmuschaos.io'" ($values.accounts.tools | toJson))) -}}
 {{- end -}}
