@@ -7,7 +7,17 @@ use firebreak::object::Object;
 use libfuzzer_sys::fuzz_target;
 use serde_json::json;
 
-fuzz_target!(|script: &str| {
+/// The reader catches panics of `brush-parser` and reports the line as unparsed. libFuzzer's hook would abort first.
+fn allow_caught_panics() {
+    let abort = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |info| {
+        if !info.location().is_some_and(|it| it.file().contains("brush-parser")) {
+            abort(info);
+        }
+    }));
+}
+
+fuzz_target!(init: allow_caught_panics(), |script: &str| {
     let container = json!({"name": "main", "image": "kubectl", "command": ["sh", "-c", script]});
     let metadata = json!({"name": "x", "namespace": "db", "labels": {"chaos-type": "drill"}});
     let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata,
