@@ -53,8 +53,9 @@ pub struct Policy {
 /// Policies and exemptions, compiled.
 #[derive(Debug, Clone, Default)]
 pub struct PolicySet {
-    policies: Vec<Policy>,
-    exemptions: Vec<Exemption>,
+    // Shared, because `with_recognition` copies the set for a request.
+    policies: Arc<Vec<Policy>>,
+    exemptions: Arc<Vec<Exemption>>,
     broken: Vec<PolicyError>,
     accounts: Accounts,
     recognition: Recognition,
@@ -126,8 +127,8 @@ impl PolicySet {
                 problem,
             }));
         }
-        set.policies.sort_by(|a, b| a.name.cmp(&b.name));
-        set.exemptions.sort_by(|a, b| a.name.cmp(&b.name));
+        Arc::make_mut(&mut set.policies).sort_by(|a, b| a.name.cmp(&b.name));
+        Arc::make_mut(&mut set.exemptions).sort_by(|a, b| a.name.cmp(&b.name));
         (set, errors)
     }
 
@@ -137,13 +138,13 @@ impl PolicySet {
             let problem = Unreadable::new("metadata.name", found, "a name of its own");
             return Err(vec![problem]);
         }
-        self.policies.push(policy);
+        Arc::make_mut(&mut self.policies).push(policy);
         Ok(())
     }
 
     fn exempt(&mut self, object: &Object) -> Result<(), Vec<Unreadable>> {
         let exemption = Exemption::compile(object).map_err(|problem| vec![problem])?;
-        self.exemptions.push(exemption);
+        Arc::make_mut(&mut self.exemptions).push(exemption);
         Ok(())
     }
 
@@ -156,7 +157,7 @@ impl PolicySet {
     /// Asks also the limits that no policy sets.
     #[cfg(test)]
     pub(super) fn ask_every_limit(&mut self) {
-        for policy in &mut self.policies {
+        for policy in Arc::make_mut(&mut self.policies) {
             policy.held = limits::LIMITS.iter().collect();
         }
     }
