@@ -58,6 +58,7 @@ pub use target::{
 };
 pub use workload::{is_workload, may_be_live, runs_once, strikes};
 pub(crate) use workload::{mounts_for_audit, runs_for_audit};
+pub(crate) use writes::STOP_LABEL;
 pub use writes::{
     INTERNAL, PAUSE, arms, awaits_schedule, carries_out, engine_is_at_work, forged_change,
     forged_status, is_bookkeeping, is_internal, is_paused, rests, stops,

@@ -25,7 +25,7 @@ const ENGINE_STATE: &[&str] = &["spec", "engineState"];
 const ENGINE_STATUS: &[&str] = &["status", "engineStatus"];
 const SCHEDULE_STATE: &[&str] = &["spec", "scheduleState"];
 /// The label by which Litmus finds what it has to stop: everything that it makes for an engine.
-pub(super) const STOP_LABEL: &str = "chaosUID";
+pub(crate) const STOP_LABEL: &str = "chaosUID";
 /// The finalizer with which Litmus aborts before the object goes.
 pub(super) const ABORT: &str = "chaosengine.litmuschaos.io/finalizer";
 

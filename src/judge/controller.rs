@@ -103,7 +103,7 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
             Permission::delete_pods(Some(namespace)),
         ])];
     }
-    if object.label("chaosUID").is_some() {
+    if object.label(fault::STOP_LABEL).is_some() {
         // Litmus creates this for a ChaosEngine, and it may reach any namespace.
         let engines = Permission::new("update", "litmuschaos.io", "chaosengines", Some(namespace));
         return vec![Check::tool(vec![engines, Permission::delete_pods(None)])];

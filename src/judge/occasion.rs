@@ -86,7 +86,7 @@ fn update<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     if !request.subresource.is_empty() {
         return Occasion::Pass("a subresource");
     }
-    if is_upkeep(&request.user, (old, new), trust) {
+    if is_controller_write(&request.user, (old, new), trust) {
         return Occasion::Pass(BOOKKEEPING);
     }
     // A finalizer may hold it for long, and what it says takes effect meanwhile.
@@ -130,7 +130,7 @@ const BOOKKEEPING: &str = "the tool's own bookkeeping";
 
 /// Whether a tool's controller writes what it has to. Whatever else its account changes is judged as if anybody had: pods
 /// that people make may run as it.
-fn is_upkeep(user: &User, (old, new): (&Object, &Object), trust: Trust<'_>) -> bool {
+fn is_controller_write(user: &User, (old, new): (&Object, &Object), trust: Trust<'_>) -> bool {
     let group = &new.reference().group;
     trust.is_tool(user) && fault::carries_out(old, new)
         || trust.is_named_controller(user, group) && fault::is_bookkeeping(old, new)

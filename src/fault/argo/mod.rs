@@ -1,7 +1,7 @@
 //! Argo: workflows that carry chaos, as text for a step to apply or as a program that a step runs.
 //!
 //! What a workflow applies passes the guard again when it is applied; reading it here tells early
-//! what is provably bad, and what nobody can tell beforehand. A workflow declares itself as chaos by a
+//! what is provably bad, and what is only known at run time. A workflow declares itself as chaos by a
 //! label or by the chaos it carries. Any other is read for evidence only; its names are a suspicion.
 //!
 //! A workflow is `unfold`ed into pieces: its templates and those of the objects it refers to (its

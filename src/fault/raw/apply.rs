@@ -7,7 +7,7 @@ use crate::object::Object;
 use crate::yaml;
 
 impl Call<'_> {
-    /// The objects of a here-document. One that runs programs is as untold as they are.
+    /// Returns the faults of the objects in a here-document; `None` if one is a workload or cannot be parsed.
     pub(super) fn apply(&self, text: &str) -> Option<Vec<Fault>> {
         const PROGRAMS: &[&str] = &["", "apps", "batch", "argoproj.io"];
         (self.file.as_deref() == Some("-") && is_literal(text)).then_some(())?;

@@ -213,7 +213,7 @@ impl<'a> Program<'a> {
         let mut found = load::read(self, &container)?;
         found.add(tool::read(self, &container)?);
         found.add(script::read(self, &container, !found.faults.is_empty())?);
-        if self.starts_anew(field)? {
+        if self.restarts(field)? {
             self.go_on(field, &mut found)?;
         }
         Ok(found)
@@ -221,7 +221,7 @@ impl<'a> Program<'a> {
 
     /// Whether a container is started anew when it has ended. One that has failed may have done its work before: what is
     /// stopped at the end of its time has failed.
-    pub(super) fn starts_anew(&self, container: &Field<'a>) -> Result<bool, Unreadable> {
+    pub(super) fn restarts(&self, container: &Field<'a>) -> Result<bool, Unreadable> {
         let policy = |of: &Field<'a>| of.get("restartPolicy").text();
         // That of a sidecar is its own, whatever its pod says.
         let anew = match policy(container)? {

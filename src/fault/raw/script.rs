@@ -94,7 +94,7 @@ fn parsed<'c>(
 ) -> Result<(Findings, Vec<&'c Command>), Unreadable> {
     let field = &container.field;
     // A container that is restarted lasts until its end, however long it waits in between.
-    let once = !program.serves && !program.starts_anew(field)?;
+    let once = !program.serves && !program.restarts(field)?;
     let end = program.lifetime(None)?;
     // Another kubeconfig may have any namespace as its default.
     let default = if has_other_identity(container) {
