@@ -314,3 +314,36 @@ async fn without_an_api_of_reports_the_status_of_policies_says_so() {
     let expected = Told::Audited(false, "NoReports", told.to_owned());
     assert_eq!(leading.auditor.told("production"), expected);
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_existing_cron_job_is_reported_and_its_credentials_are_not_cached() {
+    let (api, seen, dialect) = (FakeApi::default(), cluster(), &DIALECTS[0]);
+    define(&api, dialect, true);
+    let world = crate::install::documents("tests/data/ordinary/corpus-world.yaml");
+    for object in world.into_iter().filter(|it| it["metadata"].is_object()) {
+        seen.put(object);
+    }
+    for (name, script) in [
+        ("evident", "kubectl delete pod orders-0 orders-1"),
+        ("suspected", "kubectl delete pod $NAME"),
+        ("ordinary", "pg_dumpall"),
+    ] {
+        let container = json!({"name": "main", "image": "tools", "command": ["sh", "-c", script],
+            "env": [{"name": "PGPASSWORD", "value": "a-password"}]});
+        seen.put(json!({"apiVersion": "batch/v1", "kind": "CronJob",
+            "metadata": {"name": name, "namespace": "shop", "uid": name},
+            "spec": {"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": {
+                "serviceAccountName": "admin", "restartPolicy": "Never", "containers": [container]}}}}}}));
+    }
+    let leading = lead(&api, &seen, "10m");
+    sleep(SOON).await;
+    assert_eq!(leading.words(dialect, "evident"), ["production: fail"]);
+    assert_eq!(leading.words(dialect, "suspected"), ["production: warn"]);
+    assert_eq!(leading.report(dialect, "ordinary"), None);
+    let cached: String = seen
+        .whole()
+        .iter()
+        .map(|it| it.value().to_string())
+        .collect();
+    assert!(!cached.contains("a-password") && !cached.contains("pg_dumpall"));
+}

@@ -81,6 +81,7 @@ mod ports;
 mod probes;
 mod program;
 mod readme;
+mod recognition;
 mod record;
 mod registration;
 mod release;

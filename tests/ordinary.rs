@@ -97,3 +97,26 @@ fn a_policy_can_opt_in_to_denying_suspicion() {
     assert_eq!(policy("Warn"), (Some(0), findings.clone()));
     assert_eq!(policy("Deny"), (Some(1), findings));
 }
+
+#[test]
+fn the_audit_reports_existing_cron_jobs() {
+    let mut command = program(&[
+        "audit",
+        "--format=json",
+        "--world=corpus-world.yaml",
+        "--world=corpus/backups.yaml",
+    ]);
+    let ended = Ended::from(command.current_dir(root().join(DATA)).output().unwrap());
+    let names = violations(&ended.json(), "Audit")
+        .into_iter()
+        .map(|it| it.0);
+    let expected = [
+        "prune-backup-objects",
+        "prune-volume-snapshots",
+        "restore-test",
+    ];
+    assert_eq!(
+        (ended.code, names.collect::<Vec<_>>()),
+        (Some(0), expected.map(str::to_owned).to_vec())
+    );
+}
