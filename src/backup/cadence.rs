@@ -1,8 +1,8 @@
-//! Schedules and retention, said as each operator says them.
+//! Translates schedules and retention into the syntax of each operator.
 //!
-//! The common words are five fields or `@daily`, and how many backups are kept. What an operator
-//! cannot say is said to be so, never guessed: one reads five fields as six, another crashes on
-//! `@every`, a third refuses ranges.
+//! BackupDefaults specify five cron fields or a descriptor such as `@daily`, and a number of
+//! backups to keep. A schedule that an operator cannot express is reported, never approximated: one
+//! operator parses five fields as six, another crashes on `@every`, and a third rejects ranges.
 
 use std::time::Duration;
 
@@ -12,36 +12,38 @@ use jiff::tz::TimeZone;
 use super::spec::ScheduleSpec;
 use crate::calendar::{Dialect, Schedule};
 
-/// How an operator writes when a backup is made.
+/// The cron syntax that an operator accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Notation {
-    /// Whether it reads `@every 6h`. Those that cast the schedule to fields crash on it.
+    /// Whether `@every 6h` is supported. Operators that cast the parsed schedule to cron fields
+    /// crash on it.
     pub(super) every: bool,
-    /// Whether it reads `@daily`.
+    /// Whether descriptors such as `@daily` are supported.
     pub(super) descriptors: bool,
-    /// Which fields it reads.
+    /// Format of the cron fields.
     pub(super) fields: Fields,
 }
 
-/// The fields of a schedule.
+/// Format of the fields of a cron expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fields {
-    /// Five of cron.
+    /// The five standard fields.
     Five,
-    /// Six, seconds first: five would be read as the first five of six.
+    /// Six fields, seconds first. A five-field expression would be parsed as the first five of
+    /// these.
     Six,
-    /// Five that are only `N`, `*`, `*/N` or `N/N`.
+    /// Five fields, each restricted to `N`, `*`, `*/N` or `N/N`.
     Plain,
 }
 
-/// Five fields or a descriptor, as a CronJob and most operators read them.
+/// Five fields or a descriptor, as accepted by CronJobs and most operators.
 pub(super) const FIVE_FIELDS: Notation = Notation {
     every: false,
     descriptors: true,
     fields: Fields::Five,
 };
 
-/// Descriptors in five fields.
+/// Descriptors and their five-field equivalents.
 const DESCRIPTORS: [(&str, &str); 7] = [
     ("@yearly", "0 0 1 1 *"),
     ("@annually", "0 0 1 1 *"),
@@ -53,17 +55,20 @@ const DESCRIPTORS: [(&str, &str); 7] = [
 ];
 
 impl Notation {
-    /// A schedule as this operator writes it, moved within its hour.
+    /// Renders a schedule in this syntax, shifting its minute by `offset` within the hour.
     ///
     /// # Errors
-    /// What would be accepted.
+    /// Returns a description of the accepted syntax.
     pub(super) fn say(self, text: &str, moved: u32) -> Result<String, String> {
         let text = text.trim();
         if read(text).is_none_or(|schedule| !schedule.is_possible()) {
-            return Err("five fields that name some time, or a word such as @daily".to_owned());
+            return Err(
+                "five cron fields that match at least one time, or a descriptor such as @daily"
+                    .to_owned(),
+            );
         }
         if text.starts_with("@every") {
-            let accepted = "five fields: the operator cannot keep @every";
+            let accepted = "five cron fields: the operator does not support @every";
             return self
                 .every
                 .then(|| text.to_owned())
@@ -77,7 +82,7 @@ impl Notation {
         let fields = shifted(fields, moved);
         match self.fields {
             Fields::Plain if !fields.split(' ').all(is_plain) => Err(
-                "fields of the form N, *, */N or N/N: the operator takes no ranges, lists or names"
+                "fields of the form N, *, */N or N/N: the operator does not support ranges, lists or names"
                     .to_owned(),
             ),
             Fields::Five | Fields::Plain => Ok(fields),
@@ -90,7 +95,8 @@ fn read(text: &str) -> Option<Schedule> {
     Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).ok()
 }
 
-/// The five fields, separated by single spaces, with a plain minute moved within its hour.
+/// Joins the fields with single spaces. If the minute is a plain number, shifts it by `offset`
+/// within the hour.
 fn shifted(fields: &str, moved: u32) -> String {
     let mut parts: Vec<String> = fields.split_whitespace().map(str::to_owned).collect();
     if let Some(minute) = parts.first_mut()
@@ -109,14 +115,15 @@ fn is_plain(field: &str) -> bool {
     }
 }
 
-/// By how many minutes the schedules of a database are moved: always the same for the same name.
+/// Returns the jitter for the schedules of a database, in minutes. It is stable for a given
+/// namespace and name.
 pub(super) fn moved(namespace: &str, name: &str, jitter: u32) -> u32 {
     let bytes = namespace.bytes().chain([b'/']).chain(name.bytes());
     let steps = u64::from(jitter.min(59)) + 1;
     u32::try_from(hash(bytes) % steps).unwrap_or(0)
 }
 
-/// A number that is always the same for the same text.
+/// Computes a stable hash (64-bit FNV-1a).
 pub(super) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
     const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
     const PRIME: u64 = 0x0000_0100_0000_01b3;
@@ -125,9 +132,10 @@ pub(super) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
     })
 }
 
-/// The longest time over which as many backups as are kept are spread: any that is younger is kept.
+/// Returns the longest time that `keep` consecutive backups can cover. Retaining backups up to this
+/// age retains at least `keep` of them.
 pub(super) fn oldest(schedule: &ScheduleSpec) -> Option<Duration> {
-    // Half a year before a leap day, so that the longest year is among those looked at.
+    // Start half a year before a leap day, so that the sampled ticks include a leap year.
     const FROM: i64 = 1_819_756_800;
     let read = read(&schedule.schedule)?.anchored(Timestamp::from_second(FROM).ok()?);
     let keep = usize::try_from(schedule.keep).ok()?;
@@ -142,19 +150,19 @@ pub(super) fn oldest(schedule: &ScheduleSpec) -> Option<Duration> {
     }
     let spans = ticks.iter().zip(ticks.iter().skip(keep));
     let longest = spans.map(|(from, to)| to.saturating_sub(*from)).max();
-    // Where fewer ticks are in sight than backups are kept, all of them are.
+    // With too few sampled ticks for `keep`, use the time that all of them cover.
     let longest = longest.or_else(|| ticks.last()?.checked_sub(FROM))?;
     Some(Duration::from_secs(u64::try_from(longest).ok()?))
 }
 
-/// The shortest window of days that keeps whatever the schedules keep, such as `366d`.
+/// Returns the shortest retention window, in days, that satisfies every schedule, such as `366d`.
 pub(super) fn window(schedules: &[ScheduleSpec]) -> Option<String> {
     const DAY: u64 = 24 * 60 * 60;
     let longest = schedules.iter().filter_map(oldest).max()?;
     Some(format!("{}d", longest.as_secs().div_ceil(DAY).max(1)))
 }
 
-/// The schedules, the most frequent first.
+/// Sorts the schedules, most frequent first.
 pub(super) fn by_frequency(schedules: &[ScheduleSpec]) -> Vec<&ScheduleSpec> {
     let period = |schedule: &&ScheduleSpec| {
         oldest(&ScheduleSpec {

@@ -1,10 +1,11 @@
-//! What is wrong with defaults that the types do not say.
+//! Validation of BackupDefaults beyond what deserialization checks.
 
 use super::dialect::{self, Dialect};
 use super::spec::{BackupDefaultsSpec, ScheduleSpec};
 use crate::object::{Field, Unreadable};
 
-/// All that is wrong with defaults, whose `spec` field is `root`, for the kinds that they name.
+/// Returns all validation errors of `spec`. `root` is its field in the object, and `dialects` are
+/// the kinds that it names explicitly.
 pub(super) fn wrong(
     root: &Field<'_>,
     spec: &BackupDefaultsSpec,
@@ -21,7 +22,7 @@ pub(super) fn wrong(
     wrong
 }
 
-/// An error about a field, where it is wrong.
+/// Returns an error for `field` if `is_invalid` is true.
 fn refuse(is_wrong: bool, field: &Field<'_>, accepted: &str) -> Option<Unreadable> {
     is_wrong.then(|| field.unreadable(accepted))
 }
@@ -35,7 +36,7 @@ fn place(storage: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unreadable> {
         refuse(
             prefix.is_some_and(|prefix| !is_template(prefix)),
             &s3.get("prefix"),
-            "a path in which {namespace} and {name} both stand, with a '/' between them, so that no two databases share it",
+            "a path that contains both {namespace} and {name}, in separate segments, so that no two databases share it",
         ),
         refuse(
             epoch.is_some_and(|epoch| !is_path_part(epoch)),
@@ -71,7 +72,7 @@ fn limits(root: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unreadable> {
     for (at, kinds) in by_kind {
         wrong.extend(kinds.into_iter().filter_map(|kind| {
             let known = dialect::ALL.iter().any(|dialect| dialect.is_named(kind));
-            refuse(!known, &root.get(at).get(kind), "a kind of database")
+            refuse(!known, &root.get(at).get(kind), "a supported database kind")
         }));
     }
     wrong
@@ -85,7 +86,7 @@ fn schedules(field: &Field<'_>, spec: &BackupDefaultsSpec, named: &[&Dialect]) -
     for (item, schedule) in items.iter().zip(&spec.schedules) {
         let twice = names.contains(&schedule.name.as_str());
         let named_well = is_name(&schedule.name);
-        wrong.extend(refuse(twice, &item.get("name"), "a name of its own"));
+        wrong.extend(refuse(twice, &item.get("name"), "a unique name"));
         wrong.extend(refuse(
             !named_well,
             &item.get("name"),
@@ -101,7 +102,8 @@ fn schedules(field: &Field<'_>, spec: &BackupDefaultsSpec, named: &[&Dialect]) -
     wrong
 }
 
-/// Whether the kinds that are named can say a schedule; every kind need not where all are meant.
+/// Checks that every explicitly named kind can express the schedule. With `*`, one supported kind
+/// is enough.
 fn sayable(schedule: &ScheduleSpec, named: &[&Dialect]) -> Result<(), String> {
     let say = |dialect: &Dialect| dialect.notation.say(&schedule.schedule, 0);
     if dialect::ALL.iter().all(|dialect| say(dialect).is_err()) {
@@ -121,7 +123,8 @@ fn is_name(text: &str) -> bool {
 
 fn is_template(prefix: &str) -> bool {
     let rest = prefix.replace("{namespace}", "a").replace("{name}", "b");
-    // Both have '-' within them: side by side, a-b and c would be the same as a and b-c.
+    // Namespaces and names may contain '-', so in one segment a-b and c would collide with a and
+    // b-c.
     let has_own_part = |one: &str, other: &str| {
         let mut parts = prefix.split('/');
         parts.any(|part| part.contains(one) && !part.contains(other))
@@ -131,7 +134,7 @@ fn is_template(prefix: &str) -> bool {
         && rest.split('/').all(is_path_part)
 }
 
-/// Whether a text may stand between the slashes of a path, and means itself there.
+/// Whether `text` is a valid path segment with no special meaning.
 pub(super) fn is_path_part(text: &str) -> bool {
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     !text.is_empty() && text.chars().all(fits) && text.starts_with(|c: char| c != '.')

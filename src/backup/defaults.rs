@@ -1,8 +1,8 @@
-//! From the BackupDefaults a user writes to those that apply to a database.
+//! Compiles BackupDefaults and selects the one that applies to a database.
 //!
-//! Of several that apply the most specific counts: the one that asks more of the namespace, then the
-//! one that names the kind rather than `*`. Two that are equally specific and may both apply to one
-//! database tie, and are refused.
+//! If several match, the most specific wins: first the one with more namespace selector
+//! requirements, then the one that names the kind rather than `*`. Two that are equally specific
+//! and could match the same database are a tie, which is rejected.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,36 +16,36 @@ use crate::policy::spec::GROUP;
 use crate::selector::{LabelSelector, Operator, Requirement};
 use crate::selector_text::read_valid;
 
-/// The kind of defaults.
+/// Kind of BackupDefaults objects.
 pub const KIND: &str = "BackupDefaults";
 
-/// The annotation of a database or namespace that is left alone, with the value `ignore`.
+/// Annotation that opts a database or namespace out of injection when set to `ignore`.
 pub const OPT_OUT: &str = "firebreak.dev/backup-defaults";
 
-/// Defaults that cannot be used as they are written.
+/// A validation error in a BackupDefaults object.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{object}: {problem}")]
 pub struct Problem {
-    /// The defaults.
+    /// The invalid BackupDefaults.
     pub object: ObjectRef,
-    /// The field, what stands there, and what would be accepted.
+    /// The invalid field, its value, and the accepted values.
     pub problem: Unreadable,
 }
 
-/// One BackupDefaults, compiled.
+/// A validated and compiled BackupDefaults object.
 #[derive(Debug, Clone)]
 pub struct One {
-    /// Its name.
+    /// Name of the object.
     pub name: String,
-    /// Its generation; 0 where the cluster has not counted yet.
+    /// Value of `metadata.generation`, or 0 if the API server has not set it yet.
     pub generation: i64,
-    /// What it says.
+    /// Spec of the object.
     pub spec: BackupDefaultsSpec,
     namespaces: LabelSelector,
     kinds: Vec<Kinds>,
 }
 
-/// Databases that defaults name.
+/// An entry of `appliesTo.databases`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kinds {
     All,
@@ -58,17 +58,17 @@ impl fmt::Display for One {
     }
 }
 
-/// Every BackupDefaults, compiled.
+/// The set of all compiled BackupDefaults.
 #[derive(Debug, Clone, Default)]
 pub struct Defaults {
     all: Vec<One>,
 }
 
 impl Defaults {
-    /// The defaults among `objects`; whatever else is there is left aside.
+    /// Compiles the BackupDefaults among `objects`, ignoring other kinds.
     ///
     /// # Errors
-    /// All that is wrong with them.
+    /// Returns all validation errors.
     pub fn compile<'a>(
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> Result<Self, Vec<Problem>> {
@@ -80,13 +80,14 @@ impl Defaults {
         }
     }
 
-    /// The defaults among `objects` as a cluster has them, and what is wrong with the others: those
-    /// apply to nothing.
+    /// Compiles the valid BackupDefaults among `objects`, and returns the errors of the others. As
+    /// in a cluster, invalid ones apply to nothing.
     pub fn in_force<'a>(objects: impl IntoIterator<Item = &'a Object>) -> (Self, Vec<Problem>) {
         Self::sort(&mut objects.into_iter())
     }
 
-    /// The same, in the program once and not once for each way to hold objects.
+    /// Non-generic body of `compile_lenient`, so that the binary holds one copy instead of one per
+    /// iterator type.
     fn sort(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<Problem>) {
         let mut defaults = Self::default();
         let mut problems = Vec::new();
@@ -107,13 +108,14 @@ impl Defaults {
         (defaults, problems)
     }
 
-    /// All of them, by name.
+    /// Returns all defaults, sorted by name.
     #[must_use]
     pub fn all(&self) -> &[One] {
         &self.all
     }
 
-    /// Those that apply to a database of this kind, in a namespace, unless one of the two opts out.
+    /// Returns the most specific defaults that match `database` in `namespace`, unless either of
+    /// them opts out.
     #[must_use]
     pub fn for_database(&self, database: &Object, namespace: &Object) -> Option<&One> {
         if opts_out(database) || opts_out(namespace) {
@@ -131,8 +133,8 @@ impl Defaults {
     fn tie(&self, one: &One) -> Option<Unreadable> {
         let same = self.all.iter().find(|other| other.name == one.name);
         if same.is_some() {
-            let found = format!("{:?}, a second time", one.name);
-            return Some(Unreadable::new("metadata.name", found, "a name of its own"));
+            let found = format!("{:?} is a duplicate", one.name);
+            return Some(Unreadable::new("metadata.name", found, "a unique name"));
         }
         self.all.iter().find_map(|other| {
             let both = one.kinds.iter().find(|kinds| other.kinds.contains(kinds))?;
@@ -141,7 +143,7 @@ impl Defaults {
                 Unreadable::new(
                     "spec.appliesTo",
                     format!("as specific as {other} for {both}"),
-                    "databases or namespaces of its own, or one more condition on the namespaces",
+                    "databases or namespaces that do not overlap, or one more requirement in the namespace selector",
                 )
             })
         })
@@ -173,7 +175,7 @@ impl fmt::Display for Kinds {
     }
 }
 
-/// Whether an object asks to be left alone.
+/// Whether `object` has the opt-out annotation.
 pub(super) fn opts_out(object: &Object) -> bool {
     object.annotation(OPT_OUT) == Some("ignore")
 }
@@ -183,7 +185,8 @@ fn labels(object: &Object) -> BTreeMap<String, String> {
     labels.ok().flatten().unwrap_or_default()
 }
 
-/// Whether some labels may satisfy both. Only what cannot is told apart.
+/// Whether some label set could match both selectors. Returns false only if they are certainly
+/// disjoint.
 fn may_meet(one: &LabelSelector, other: &LabelSelector) -> bool {
     let apart = |a: &Requirement, b: &Requirement| {
         let shared = || a.values.iter().any(|value| b.values.contains(value));
@@ -224,7 +227,7 @@ impl One {
         })
     }
 
-    /// What it asks for that needs care, each a sentence.
+    /// Returns operator-specific caveats about these defaults, one sentence each.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let kinds = self.kinds.iter();
@@ -237,7 +240,7 @@ impl One {
             .collect()
     }
 
-    /// Whether the logs are to be stored.
+    /// Whether point-in-time recovery is enabled.
     pub(super) fn has_logs(&self) -> bool {
         self.spec
             .point_in_time

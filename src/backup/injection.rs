@@ -1,60 +1,61 @@
-//! What is answered to a request for a database: a patch, warnings, and why nothing was added.
+//! Result of backup injection: a patch, warnings, and the reason why nothing was added.
 
 use serde_json::Value;
 
 use super::merge::{Patch, applied};
 use crate::object::Object;
 
-/// The longest warning that every client shows whole.
+/// Maximum length of a warning in bytes, so that no client truncates it.
 pub const LONGEST_WARNING: usize = 255;
 
-/// Why nothing is added to an object.
+/// Reason why nothing is added to an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Why {
-    /// It is no database, or the request writes none.
+    /// The request does not create or update a supported database.
     NotAsked,
-    /// The version or shape of the object is not known.
+    /// The API version or structure of the object is not recognized.
     Unreadable,
-    /// It is being deleted.
+    /// The database is being deleted.
     Deleted,
-    /// Its operator writes it.
+    /// The request comes from the database's operator.
     Operator,
-    /// Another database made it.
+    /// The database is owned by another database.
     Owned,
-    /// It or its namespace asks to be left alone.
+    /// The database or its namespace has the opt-out annotation.
     OptedOut,
-    /// It is there already, and defaults are for new ones; or the operator would restart it.
+    /// The database already exists, and either injection is limited to new databases or the
+    /// operator would restart it.
     Update,
-    /// No defaults apply to it.
+    /// No BackupDefaults match the database.
     NoDefaults,
-    /// Something that a decision needs is not known.
+    /// Information that the decision needs is unavailable.
     Unknown,
-    /// It is paused, hibernated or shut down.
+    /// The database is paused, hibernated or shut down.
     Resting,
-    /// A restore is under way.
+    /// A restore is in progress.
     Restoring,
-    /// It begins from a backup at the same place.
+    /// The database bootstraps from the location that its backups would be written to.
     SamePlace,
-    /// The secret of the storage is absent or lacks a key.
+    /// The storage Secret does not exist or lacks a key.
     Secret,
-    /// The storage was not reached, or cannot be.
+    /// The storage is unreachable, or has not been verified to be reachable.
     Storage,
-    /// No image is known that makes its backups.
+    /// No backup image is configured for the database.
     Image,
-    /// Its operator cannot say what the defaults say.
+    /// The operator cannot express what the defaults specify.
     Impossible,
-    /// It turns backups off.
+    /// The database disables backups explicitly.
     Off,
-    /// What it says of backups would be refused by its operator.
+    /// The operator would reject the database's backup configuration.
     Incomplete,
-    /// It has all that could be added.
+    /// There is nothing to add.
     Complete,
-    /// Its backups are objects of their own.
+    /// Backups are configured in separate companion objects.
     Companions,
 }
 
 impl Why {
-    /// Every reason.
+    /// All reasons.
     pub const ALL: [Self; 20] = [
         Self::NotAsked,
         Self::Unreadable,
@@ -78,7 +79,7 @@ impl Why {
         Self::Companions,
     ];
 
-    /// The reason in PascalCase.
+    /// Returns the reason in PascalCase.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -105,7 +106,7 @@ impl Why {
         }
     }
 
-    /// Whether whoever wrote the object should hear of it.
+    /// Whether the user gets a warning for this reason.
     fn is_told(self) -> bool {
         match self {
             Self::NotAsked
@@ -132,12 +133,12 @@ impl Why {
     }
 }
 
-/// Why nothing was added, and of what.
+/// Reason and message for a skipped injection.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Left {
-    /// The reason.
+    /// Machine-readable reason.
     pub why: Why,
-    /// A sentence that names the field, without a full stop.
+    /// Human-readable sentence that names the field, without a final period.
     pub message: String,
 }
 
@@ -150,21 +151,22 @@ impl Left {
     }
 }
 
-/// What is answered to a request for a database.
+/// Result of backup injection for one request.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Injection {
-    /// What is added; empty where nothing is.
+    /// JSON Patch with the additions. Empty if there are none.
     pub patch: Patch,
-    /// What whoever wrote the object is told, each in one line below 256 characters.
+    /// Warnings for the user, each a single line of fewer than 256 characters.
     pub warnings: Vec<String>,
-    /// Why nothing is added.
+    /// Reason why nothing is added, if injection was skipped.
     pub left: Option<Left>,
-    /// The defaults that were applied.
+    /// Name of the BackupDefaults that were applied.
     pub defaults: Option<String>,
 }
 
 impl Injection {
-    /// Nothing is added, and the user hears of it where that matters.
+    /// Creates a result without a patch. Adds the message of `skip` to the warnings if its reason
+    /// calls for one.
     pub(super) fn left(left: Left, warnings: Vec<String>) -> Self {
         let told = left.why.is_told().then(|| left.message.clone());
         Self {
@@ -174,7 +176,7 @@ impl Injection {
         }
     }
 
-    /// This is added.
+    /// Creates a result that applies `patch`.
     pub(super) fn added(patch: Patch, warnings: Vec<String>, defaults: Option<String>) -> Self {
         Self {
             patch,
@@ -184,14 +186,14 @@ impl Injection {
         }
     }
 
-    /// The object with what is added.
+    /// Returns `object` with the patch applied.
     #[must_use]
     pub fn applied(&self, object: &Object) -> Option<Value> {
         applied(object.value(), &self.patch)
     }
 }
 
-/// A warning in one line that is shown whole.
+/// Turns `text` into a single line of at most [`MAX_WARNING_LEN`] bytes.
 #[must_use]
 pub fn cut(text: String) -> String {
     let text = if text.contains(['\n', '\r']) {

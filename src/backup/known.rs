@@ -1,49 +1,51 @@
-//! What the shell knows around a request, handed to the pure core.
+//! Cluster state that the caller supplies to the pure injection logic.
 
 use std::collections::BTreeSet;
 
 use super::schema::Schema;
 use crate::object::Object;
 
-/// Whether a secret is there, and with which keys. Never a value of it.
+/// Existence and keys of a Secret. Never holds its values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Secret {
-    /// There is no such secret.
+    /// The Secret does not exist.
     Absent,
-    /// It is there, with these keys.
+    /// The Secret exists and has these keys.
     Present(BTreeSet<String>),
-    /// It is there, and its keys are not told.
+    /// The Secret exists, but its keys are unknown.
     Keyless,
-    /// Nobody told.
+    /// It is unknown whether the Secret exists.
     Untold,
 }
 
-/// The condition of BackupDefaults that says whether an object was stored in their storage, and deleted.
+/// Condition type of BackupDefaults that reports whether a test object could be written to the
+/// storage and deleted.
 pub const STORAGE_REACHABLE: &str = "StorageReachable";
 
-/// What is around a database.
+/// Lookup of the cluster objects that injection depends on.
 pub trait Around {
-    /// A namespace; `None` where it is not known.
+    /// Returns a Namespace, or `None` if it is unknown.
     fn namespace(&self, name: &str) -> Option<Object>;
 
-    /// The objects of a kind in a namespace, or everywhere where `namespace` is empty; none where
-    /// the kind is not installed. `None` where it is not known.
+    /// Lists the objects of a kind in `namespace`, or in all namespaces if that is empty. Returns
+    /// an empty list if the kind is not installed, and `None` if the objects are unknown.
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>>;
 
-    /// A secret.
+    /// Returns the state of a Secret.
     fn secret(&self, namespace: &str, name: &str) -> Secret;
 
-    /// Whether an object was stored in the storage of the BackupDefaults of this name, and deleted.
+    /// Whether a test object was written to and deleted from the storage of the named
+    /// BackupDefaults.
     fn is_reachable(&self, defaults: &str) -> bool;
 }
 
-/// What is known when a request is answered.
+/// Cluster state that is available while a request is handled.
 #[derive(Clone, Copy)]
 pub struct Known<'a> {
-    /// The schema of the version in which the object is sent; `None` where it cannot be read.
+    /// CRD schema of the object's API version, or `None` if it is unavailable.
     pub schema: Option<&'a Schema>,
-    /// What is around.
+    /// Lookup of related cluster objects.
     pub around: &'a dyn Around,
-    /// The accounts of the databases' operators, in which `*` stands for any text.
+    /// User name patterns of the database operators' ServiceAccounts. `*` matches any string.
     pub operators: &'a [String],
 }

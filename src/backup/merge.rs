@@ -1,7 +1,7 @@
-//! What is added to an object, as a JSON Patch; the only door to the `json-patch` crate.
+//! Builds the JSON Patch for injected fields. This module wraps the `json-patch` crate.
 //!
-//! Only `add` is ever used, and only for keys that are missing or `null`: whatever a user wrote stays
-//! as it is, so that no apply of theirs and no patch of ours undo each other.
+//! Only `add` operations are used, and only for keys that are missing or `null`. Values that the
+//! user wrote never change, so the user's applies and firebreak's patches cannot undo each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,14 +13,14 @@ pub use json_patch::Patch;
 
 use super::defaults::One;
 
-/// The annotation that tells what was added to an object, and by which defaults.
+/// Annotation that records which fields were injected, and by which BackupDefaults.
 pub const ANNOTATION: &str = "firebreak.dev/backup-injected";
 
-/// Whole keys to be added to an object, by their path.
+/// Values to add to an object, keyed by field path.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct Additions(BTreeMap<Vec<String>, Value>);
 
-/// Where something cannot be added, because no map stands above it.
+/// Path at which nothing can be added, because a parent field is not a map.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct NoPlace(pub(super) String);
 
@@ -38,8 +38,9 @@ impl Additions {
         self.0.iter().map(|(path, value)| (path.as_slice(), value))
     }
 
-    /// What the annotation of an object says that gets these, and had `before` from us. What is set there
-    /// already is its author's, who may take it away again.
+    /// Returns the value of the [`ANNOTATION`]: these additions plus the pointers in `before`,
+    /// which were injected earlier. Fields that `object` already sets are omitted, because they
+    /// belong to the user, who may remove them.
     pub(super) fn note(&self, one: &One, before: &[String], object: &Value) -> String {
         let added = self.0.keys().filter(|path| is_left_out(object, path));
         let added = added.map(|path| pointer(path).to_string());
@@ -47,7 +48,8 @@ impl Additions {
         json!({"added": added, "generation": one.generation, "policy": one.name}).to_string()
     }
 
-    /// The patch that adds these to `object`. What is set there already is left as it is.
+    /// Builds the patch that adds these values to `object`. Fields that are already set are not
+    /// changed.
     pub(super) fn patch(self, object: &Value) -> Result<Patch, NoPlace> {
         let mut after = object.clone();
         let mut operations = Vec::new();
@@ -65,7 +67,8 @@ impl Additions {
     }
 }
 
-/// The pointers that the annotation of an object tells; none where there is no annotation of ours.
+/// Returns the JSON pointers recorded in an [`ANNOTATION`] value. The list is empty if the value is
+/// not in firebreak's format.
 pub(super) fn noted(annotation: &str) -> Vec<String> {
     let note: Option<Value> = serde_json::from_str(annotation).ok();
     let added = note.as_ref().and_then(|note| note.get("added")?.as_array());
@@ -73,7 +76,8 @@ pub(super) fn noted(annotation: &str) -> Vec<String> {
     pointers.map(str::to_owned).collect()
 }
 
-/// What was added to `old` by us, is missing in `new`, and has its place there still.
+/// Returns the injected fields of `old` that are missing from `new` and whose parent map still
+/// exists there.
 pub(super) fn lost(pointers: &[String], old: &Value, new: &Value) -> Additions {
     let mut lost = BTreeMap::new();
     for pointer in pointers {
@@ -98,7 +102,7 @@ pub(super) fn lost(pointers: &[String], old: &Value, new: &Value) -> Additions {
     Additions(lost)
 }
 
-/// An object without what is at these pointers.
+/// Returns a copy of `object` without the fields at `pointers`.
 pub(super) fn without(object: &Value, pointers: &[String]) -> Value {
     let mut rest = object.clone();
     for pointer in pointers {
@@ -111,7 +115,7 @@ pub(super) fn without(object: &Value, pointers: &[String]) -> Value {
     rest
 }
 
-/// The object after the patch; `None` where it does not fit the object.
+/// Returns `object` with `patch` applied, or `None` if the patch does not apply.
 #[must_use]
 pub fn applied(object: &Value, patch: &Patch) -> Option<Value> {
     let mut after = object.clone();
@@ -119,7 +123,7 @@ pub fn applied(object: &Value, patch: &Patch) -> Option<Value> {
     Some(after)
 }
 
-/// The path that an operation adds at, and its value.
+/// Returns the path and value of each `add` operation.
 pub fn additions(patch: &Patch) -> impl Iterator<Item = (String, &Value)> {
     patch.iter().filter_map(|operation| match operation {
         PatchOperation::Add(add) => Some((add.path.to_string(), &add.value)),
@@ -131,7 +135,7 @@ pub fn additions(patch: &Patch) -> impl Iterator<Item = (String, &Value)> {
     })
 }
 
-/// What a patch adds, as the one map that a merge patch is.
+/// Converts the `add` operations of `patch` to a JSON merge patch.
 #[must_use]
 pub fn merge_patch(patch: &Patch) -> Value {
     let mut whole = json!({});
@@ -144,7 +148,7 @@ pub fn merge_patch(patch: &Patch) -> Value {
     whole
 }
 
-/// The place of a pointer, with the maps above it.
+/// Returns the value at `pointer`, creating it and its parent maps as needed.
 fn place<'v>(whole: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Value> {
     pointer.tokens().try_fold(whole, |at, token| {
         if at.is_null() {
@@ -158,7 +162,7 @@ fn place<'v>(whole: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Value
     })
 }
 
-/// An `add` of our own annotation over its former value.
+/// Appends an `add` operation that overwrites the [`ANNOTATION`].
 pub(super) fn renote(patch: &mut Patch, note: String) {
     let path = ["metadata", "annotations", ANNOTATION].map(str::to_owned);
     patch.0.push(PatchOperation::Add(AddOperation {
@@ -171,7 +175,7 @@ fn pointer(path: &[String]) -> PointerBuf {
     PointerBuf::from_tokens(path.iter().map(String::as_str))
 }
 
-/// The value at a path of keys.
+/// Returns the value at a path of keys.
 pub(super) fn at<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     path.iter().try_fold(value, |value, key| value.get(key))
 }

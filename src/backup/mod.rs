@@ -1,10 +1,10 @@
-//! Backups by default: what a database that is applied without them gets, in the words of its own
-//! operator.
+//! Default backups: adds backup configuration, in the operator's own format, to a database that is
+//! applied without any.
 //!
-//! [`inject`] answers a request with a patch that only adds whole keys that were left out, with
-//! warnings, and with why nothing was added. The same arguments always give the same bytes, and what
-//! it answers about its own result is nothing. Where a fact is missing, nothing is added: a database
-//! without backups is reported, one that its operator refuses is lost.
+//! [`inject`] returns a patch that only adds absent keys, together with warnings or the reason why
+//! nothing was added. It is deterministic (the same arguments give the same bytes) and idempotent.
+//! If a required fact is unknown, nothing is added: a database without backups is reported, but one
+//! that its operator rejects is lost.
 
 mod cadence;
 mod check;
@@ -34,29 +34,30 @@ use spec::OnUpdate;
 use crate::object::Object;
 use crate::request::{Operation, Request, User};
 
-/// A kind of database that can be given backups.
+/// A database kind that supports backup injection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DatabaseKind {
     /// API group.
     pub group: &'static str,
     /// Kind.
     pub kind: &'static str,
-    /// The versions of its API that are known.
+    /// Supported API versions.
     pub versions: &'static [&'static str],
-    /// The kind of objects of the same group that restore it; none where a restore is a new database.
+    /// Kind of its restore objects, in the same API group. `None` if a restore creates a new
+    /// database.
     pub restores: Option<&'static str>,
 }
 
 impl DatabaseKind {
-    /// The resource as `kubectl` takes it, such as `clusters.postgresql.cnpg.io`, which is the name of its
-    /// definition too.
+    /// Returns the resource name that `kubectl` accepts, such as `clusters.postgresql.cnpg.io`.
+    /// This is also the name of the CRD.
     #[must_use]
     pub fn resource(self) -> String {
         format!("{}s.{}", self.kind.to_lowercase(), self.group)
     }
 }
 
-/// Every kind of database that can be given backups.
+/// Returns all database kinds that support backup injection.
 pub fn kinds() -> impl Iterator<Item = DatabaseKind> {
     dialect::ALL.iter().map(|dialect| DatabaseKind {
         group: dialect.group,
@@ -66,16 +67,17 @@ pub fn kinds() -> impl Iterator<Item = DatabaseKind> {
     })
 }
 
-/// What could be added to a database that is there, for people to decide.
+/// Backup configuration that a user could choose to add to an existing database.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Offer {
-    /// What could be added, or why nothing.
+    /// The possible additions, or the reason why there are none.
     pub injection: Injection,
-    /// Whether its operator would restart it for that.
+    /// Whether the operator would restart the database to apply them.
     pub restarts: bool,
 }
 
-/// What could be added to a database that is there, whether or not its defaults leave changes alone.
+/// Computes the possible additions to an existing database, regardless of the `onUpdate` setting of
+/// its defaults.
 #[must_use]
 pub fn offer(object: &Object, defaults: &Defaults, known: &Known<'_>) -> Offer {
     let none = |left| Offer {
@@ -104,17 +106,18 @@ pub fn offer(object: &Object, defaults: &Defaults, known: &Known<'_>) -> Offer {
 }
 
 fn only_new() -> Left {
-    let message = "its operator takes backups only with a new database";
+    let message = "backups can only be injected when a database of this kind is created";
     Left::new(Why::Update, message)
 }
 
-/// The kinds of the objects that are kept beside databases: API group and kind.
+/// API group and kind of the companion objects, which schedule backups separately from the database
+/// object.
 pub const COMPANIONS: &[(&str, &str)] = &[
     ("k8s.mariadb.com", "PhysicalBackup"),
     ("postgresql.cnpg.io", "ScheduledBackup"),
 ];
 
-/// What is added to the object of a request, so that it has backups.
+/// Computes the patch that adds backups to the database in `request`.
 #[must_use]
 pub fn inject(request: &Request, defaults: &Defaults, known: &Known<'_>) -> Injection {
     let updates = match request.operation {
@@ -147,10 +150,13 @@ fn not_asked() -> Injection {
 }
 
 fn not_a_database() -> Left {
-    Left::new(Why::NotAsked, "it is no database that is written")
+    Left::new(
+        Why::NotAsked,
+        "the request does not create or update a supported database",
+    )
 }
 
-/// The defaults that apply, where they apply to this operation.
+/// Returns the matching defaults, unless the request is an update and their `onUpdate` is `Never`.
 fn choose<'d>(
     request: &Request,
     object: &Object,
@@ -159,27 +165,27 @@ fn choose<'d>(
 ) -> Result<&'d One, Left> {
     let one = applying(request, object, defaults, known)?;
     if request.operation == Operation::Update && one.spec.on_update == OnUpdate::Never {
-        let message = format!("{one} leaves changes of databases alone");
+        let message = format!("{one} does not inject on update (onUpdate is Never)");
         return Err(Left::new(Why::Update, message));
     }
     Ok(one)
 }
 
-/// The defaults that apply.
+/// Returns the defaults that match the database and its namespace.
 fn applying<'d>(
     request: &Request,
     object: &Object,
     defaults: &'d Defaults,
     known: &Known<'_>,
 ) -> Result<&'d One, Left> {
-    let none = || Left::new(Why::NoDefaults, "no BackupDefaults apply to it");
+    let none = || Left::new(Why::NoDefaults, "no BackupDefaults apply to this database");
     if defaults.all().is_empty() {
         return Err(none());
     }
     let name = &request.target.namespace;
     let namespace = known.around.namespace(name);
     let namespace = namespace.ok_or_else(|| {
-        let message = format!("namespace {name:?} is not known; no backups are added");
+        let message = format!("namespace {name:?} is unknown; no backups are added");
         Left::new(Why::Unknown, message)
     })?;
     defaults.for_database(object, &namespace).ok_or_else(none)
@@ -194,7 +200,7 @@ fn propose(
     let (namespace, name) = (&request.target.namespace, name_of(request, object));
     let schema = known.schema.ok_or_else(|| {
         let message = format!(
-            "the schema of {} cannot be read; no backups are added",
+            "the CRD schema of {} is unavailable; no backups are added",
             dialect.kind
         );
         Left::new(Why::Unknown, message)
@@ -228,7 +234,7 @@ fn name_of<'a>(request: &'a Request, object: &'a Object) -> &'a str {
     }
 }
 
-/// What the schema would prune or refuse of additions.
+/// Lists the parts of `additions` that the API server would prune or reject.
 fn misfits(schema: &Schema, additions: &Additions) -> Vec<String> {
     let each = additions.iter();
     each.flat_map(|(path, value)| schema.misfits(path, value))
@@ -238,7 +244,7 @@ fn misfits(schema: &Schema, additions: &Additions) -> Vec<String> {
 fn answered((request, object): (&Request, &Object), one: &One, proposal: Proposal) -> Injection {
     let adds = !proposal.additions.is_empty() && request.operation == Operation::Update;
     if adds && proposal.restarts && !one.spec.allow_restart {
-        let message = "its operator would restart it for that, and allowRestart is not true";
+        let message = "adding backups would restart the database, and allowRestart is not true";
         return Injection::left(Left::new(Why::Update, message), Vec::new());
     }
     if adds && proposal.only_new {
@@ -247,11 +253,11 @@ fn answered((request, object): (&Request, &Object), one: &One, proposal: Proposa
     written((request, object), one, proposal)
 }
 
-/// The patch that adds what is proposed, and notes it.
+/// Builds the patch that applies `proposal` and records the added fields in the [`ANNOTATION`].
 fn written((request, object): (&Request, &Object), one: &One, proposal: Proposal) -> Injection {
     let mut additions = proposal.additions;
     if additions.is_empty() {
-        let complete = || Left::new(Why::Complete, "it has all that could be added");
+        let complete = || Left::new(Why::Complete, "there is nothing to add");
         return Injection::left(proposal.left.unwrap_or_else(complete), proposal.warnings);
     }
     let updates = request.operation == Operation::Update;
@@ -259,7 +265,8 @@ fn written((request, object): (&Request, &Object), one: &One, proposal: Proposal
     let noted = before.map(merge::noted).unwrap_or_default();
     let note = additions.note(one, &noted, object.value());
     let defaults = Some(one.name.clone());
-    // On creation an annotation of this name is the user's own, perhaps copied with the object.
+    // On creation, an existing annotation of this name belongs to the user, who may have copied it
+    // with the object.
     if before.is_none() {
         additions.add(&["metadata", "annotations", ANNOTATION], Value::from(note));
         return patched(additions, object, proposal.warnings, defaults);
@@ -280,18 +287,23 @@ fn patched(
     match additions.patch(object.value()) {
         Ok(patch) => Injection::added(patch, warnings, defaults),
         Err(place) => {
-            let message = format!("{}: no map stands above it; no backups are added", place.0);
+            let message = format!(
+                "{}: parent field is not a map; no backups are added",
+                place.0
+            );
             Injection::left(Left::new(Why::Unreadable, message), warnings)
         }
     }
 }
 
-/// The objects that make the backups of a database beside it, where its operator has such; none where
-/// the database has its own. They are the controller's to create, keep and remove. They are owned by
-/// the database where that has a UID.
+/// Returns the companion objects that schedule the backups of a database, if its operator uses such
+/// objects and the user has not created any.
+///
+/// The controller creates, updates and deletes them. They have an owner reference to the database
+/// if it has a UID.
 ///
 /// # Errors
-/// Why there are none.
+/// Returns the reason why the database gets no companion objects.
 pub fn companions(
     object: &Object,
     defaults: &Defaults,
@@ -327,7 +339,7 @@ pub fn companions(
     })
 }
 
-/// Why a database of a known kind has no backups; `None` where it has, or is no such database.
+/// Returns why a database has no backups, or `None` if it has some or is not of a supported kind.
 #[must_use]
 pub fn unprotected(object: &Object, around: &dyn Around) -> Option<String> {
     let dialect = Dialect::of(object)?;
@@ -340,7 +352,7 @@ mod tests {
 
     use super::*;
 
-    /// A cluster in which there is nothing, and whose physical backups cannot be listed.
+    /// An empty cluster in which PhysicalBackups cannot be listed.
     struct Nothing;
 
     impl Around for Nothing {
@@ -402,7 +414,10 @@ mod tests {
         let mut additions = Additions::default();
         additions.add(&["spec", "backup"], json!({}));
         let schema = Schema::new(json!({"type": "object"}));
-        assert_eq!(misfits(&schema, &additions), ["spec: not known"]);
+        assert_eq!(
+            misfits(&schema, &additions),
+            ["spec: not in the CRD schema"]
+        );
     }
 
     #[test]
@@ -466,7 +481,7 @@ mod tests {
     #[test]
     fn nothing_is_made_beside_a_database_that_may_have_backups_of_its_own() {
         let left = companions(&mariadb(), &defaults(), &KNOWN).unwrap_err();
-        let message = "whether it has backups of its own is not known";
+        let message = "cannot determine whether the database already has backups";
         assert_eq!(left, Left::new(Why::Unknown, message));
     }
 }

@@ -1,4 +1,4 @@
-//! When a database is left as it is, whatever the defaults say.
+//! Conditions under which injection is skipped, regardless of the defaults.
 
 use super::defaults::opts_out;
 use super::dialect::{self, Dialect};
@@ -7,7 +7,8 @@ use super::known::Known;
 use crate::object::Object;
 use crate::request::{Request, fits};
 
-/// Why a request passes untouched: no field of it is to be added, and none that was added before.
+/// Returns why a request must pass unmodified: no fields are injected, and no previously injected
+/// ones are restored.
 pub(super) fn untouched(
     request: &Request,
     object: &Object,
@@ -16,22 +17,31 @@ pub(super) fn untouched(
 ) -> Option<Left> {
     let version = &object.reference().version;
     if object.is_leaving() {
-        return Some(Left::new(Why::Deleted, "it is being deleted"));
+        return Some(Left::new(Why::Deleted, "the database is being deleted"));
     }
     let user = &request.user.name;
     if known.operators.iter().any(|account| fits(account, user)) {
-        return Some(Left::new(Why::Operator, format!("{user} is its operator")));
+        return Some(Left::new(
+            Why::Operator,
+            format!("the request comes from the operator {user}"),
+        ));
     }
     if let Some(owner) = maker(object, dialect) {
-        return Some(Left::new(Why::Owned, format!("{owner} made it")));
+        return Some(Left::new(
+            Why::Owned,
+            format!("the database is owned by {owner}"),
+        ));
     }
     if opts_out(object) {
-        return Some(Left::new(Why::OptedOut, "it asks to be left alone"));
+        return Some(Left::new(
+            Why::OptedOut,
+            "the database has opted out of backup defaults",
+        ));
     }
     if !dialect.versions.contains(&version.as_str()) {
-        let known = dialect.versions.join(" and ");
+        let supported = dialect.versions.join(" or ");
         let message = format!(
-            "apiVersion {:?}: only {known} is known of {}; no backups are added",
+            "apiVersion {:?}: unsupported, expected {supported} for {}; no backups are added",
             object.reference().api_version(),
             dialect.kind
         );
@@ -44,14 +54,14 @@ pub(super) fn untouched(
     })
 }
 
-/// The database that made this one as a part of itself.
+/// Returns the kind and name of the database that controls this one as a component.
 fn maker(object: &Object, dialect: &Dialect) -> Option<String> {
     let (kind, name) = object.controller()?;
     let known = dialect::ALL.iter().any(|it| it.kind == kind);
     (known || dialect.makers.contains(&kind)).then(|| format!("{kind} {name}"))
 }
 
-/// Why a database is given nothing now: it is at rest, or is being restored.
+/// Returns why injection is skipped for now: the database is inactive or is being restored.
 pub(super) fn waiting(
     object: &Object,
     (namespace, name): (&str, &str),
@@ -68,7 +78,7 @@ pub(super) fn waiting(
         .objects(dialect.group, restores.kind, namespace)
     else {
         let message = format!(
-            "whether a {} of it is under way is not known; no backups are added",
+            "cannot determine whether a {} is in progress; no backups are added",
             restores.kind
         );
         return Some(Left::new(Why::Unknown, message));
@@ -83,7 +93,7 @@ pub(super) fn waiting(
         .filter(|it| !(restores.is_over)(it));
     running.next().map(|restore| {
         let message = format!(
-            "{} {} is under way; no backups are added",
+            "{} {} is in progress; no backups are added",
             restores.kind,
             restore.reference().name
         );

@@ -1,11 +1,12 @@
-//! The schema that a served version of a CustomResourceDefinition holds objects against.
+//! Validation against the OpenAPI schema of a served CRD version.
 //!
-//! A field that it does not name is pruned silently, and shown before that to the operator's own
-//! webhook, which may refuse the user's object for it. So nothing is added that is not named here.
+//! The API server silently prunes fields that are not in the schema, but first sends them to the
+//! operator's own webhook, which may reject the user's object because of them. So only fields that
+//! the schema declares are injected.
 
 use serde_json::{Map, Value};
 
-/// How deep a schema is followed.
+/// Maximum nesting depth that is validated.
 const DEEPEST: usize = 64;
 
 /// An `openAPIV3Schema`.
@@ -13,13 +14,13 @@ const DEEPEST: usize = 64;
 pub struct Schema(Value);
 
 impl Schema {
-    /// The schema as a definition holds it under `openAPIV3Schema`.
+    /// Wraps the `openAPIV3Schema` value of a CRD.
     #[must_use]
     pub fn new(schema: Value) -> Self {
         Self(schema)
     }
 
-    /// The schema of a version that a CustomResourceDefinition serves; `None` where it does not.
+    /// Returns the schema of `version` in a CRD, or `None` if the CRD does not serve that version.
     #[must_use]
     pub fn of(definition: &Value, version: &str) -> Option<Self> {
         let versions = definition.get("spec")?.get("versions")?.as_array()?;
@@ -32,14 +33,14 @@ impl Schema {
         Some(Self(schema.clone()))
     }
 
-    /// Whether a field is named, such as `spec.backup.schedule[].retention`; `{}` stands for any key
-    /// of a map. What is merely kept unread is not named.
+    /// Whether the schema declares a field, such as `spec.backup.schedule[].retention`. `{}` stands
+    /// for any key of a map. Fields that are merely preserved as unknown do not count.
     #[must_use]
     pub fn has(&self, path: &str) -> bool {
         self.find(path).is_some()
     }
 
-    /// Whether a text is among those that a field accepts.
+    /// Whether the field at `path` has no `enum`, or one that contains `value`.
     #[must_use]
     pub fn accepts(&self, path: &str, word: &str) -> bool {
         let words = self.find(path).and_then(|field| field.get("enum"));
@@ -61,14 +62,19 @@ impl Schema {
         Some(schema)
     }
 
-    /// What does not fit of a value that would stand at a path of keys, each as `path: what is wrong`.
+    /// Validates `value` as if it were stored at `path`. Returns each violation as `path: message`.
     #[must_use]
     pub fn misfits(&self, path: &[String], value: &Value) -> Vec<String> {
         let mut schema = &self.0;
         for (depth, key) in path.iter().enumerate() {
             match member(schema, key) {
                 Some(inner) => schema = inner,
-                None => return vec![format!("{}: not known", path[..=depth].join("."))],
+                None => {
+                    return vec![format!(
+                        "{}: not in the CRD schema",
+                        path[..=depth].join(".")
+                    )];
+                }
             }
         }
         let mut walk = Walk {
@@ -91,7 +97,7 @@ fn member<'s>(schema: &'s Value, key: &str) -> Option<&'s Value> {
     named.or_else(any)
 }
 
-/// What does not fit, collected on the way down.
+/// Collects violations while descending through a value and its schema.
 struct Walk {
     wrong: Vec<String>,
     depth: usize,
@@ -100,16 +106,17 @@ struct Walk {
 impl Walk {
     fn compare(&mut self, schema: &Value, value: &Value, path: &str) {
         if self.depth == 0 {
-            self.wrong.push(format!("{path}: too deep"));
+            self.wrong.push(format!("{path}: nested too deeply"));
             return;
         }
         if !has_type(schema, value) {
-            self.wrong.push(format!("{path}: of the wrong type"));
+            self.wrong.push(format!("{path}: invalid type"));
             return;
         }
         let words = schema.get("enum").and_then(Value::as_array);
         if words.is_some_and(|words| !words.contains(value)) {
-            self.wrong.push(format!("{path}: {value} is not accepted"));
+            self.wrong
+                .push(format!("{path}: unsupported value {value}"));
         }
         self.depth -= 1;
         match value {
@@ -130,7 +137,7 @@ impl Walk {
             let path = format!("{path}.{key}");
             match member(schema, key) {
                 Some(schema) => self.compare(schema, inner, &path),
-                None => self.wrong.push(format!("{path}: not known")),
+                None => self.wrong.push(format!("{path}: not in the CRD schema")),
             }
         }
         let required = schema.get("required").and_then(Value::as_array);
@@ -200,22 +207,22 @@ mod tests {
             (
                 "list",
                 json!([{"name": "a", "x": 1}]),
-                "spec.list[0].x: not known",
+                "spec.list[0].x: not in the CRD schema",
             ),
             ("list", json!([{}]), "spec.list[0].name: required"),
             (
                 "list",
                 json!([{"name": "c"}]),
-                "spec.list[0].name: \"c\" is not accepted",
+                "spec.list[0].name: unsupported value \"c\"",
             ),
-            ("list", json!({}), "spec.list: of the wrong type"),
+            ("list", json!({}), "spec.list: invalid type"),
             (
                 "map",
                 json!({"k": {"on": 1}}),
-                "spec.map.k.on: of the wrong type",
+                "spec.map.k.on: invalid type",
             ),
-            ("any", json!({"x": 1}), "spec.any.x: not known"),
-            ("none", json!(1), "spec.none: not known"),
+            ("any", json!({"x": 1}), "spec.any.x: not in the CRD schema"),
+            ("none", json!(1), "spec.none: not in the CRD schema"),
         ];
         for (key, value, expected) in cases {
             assert_eq!(wrong(key, &value), [expected]);

@@ -1,4 +1,4 @@
-//! BackupDefaults as its user writes it. What serialises here is a promise.
+//! The BackupDefaults API. Everything serialized here is a stable API.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use crate::policy::spec::Selector;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::values::Span;
 
-/// The backups that a database gets which is applied without any. Of several that apply to a database the most specific counts.
+/// Backup configuration that is added to databases that are applied without any. If several
+/// BackupDefaults match a database, the most specific one is used.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -25,7 +26,7 @@ use crate::policy::spec::values::Span;
     category = "firebreak",
     status = "BackupDefaultsStatus",
     derive = "PartialEq",
-    doc = "The backups that a database gets which is applied without any.",
+    doc = "Backup configuration that is added to databases that are applied without any.",
     printcolumn = r#"{"name": "Databases", "type": "string", "jsonPath": ".spec.appliesTo.databases"}"#,
     printcolumn = r#"{"name": "Schedules", "type": "string", "jsonPath": ".spec.schedules[*].schedule"}"#,
     printcolumn = r#"{"name": "Injected", "type": "integer", "jsonPath": ".status.injected"}"#,
@@ -34,169 +35,187 @@ use crate::policy::spec::values::Span;
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BackupDefaultsSpec {
-    /// To which databases.
+    /// Selects the databases that these defaults apply to.
     pub applies_to: AppliesTo,
-    /// Whether a change of a database without backups gives it backups too; absent: `Never`, only its creation does.
+    /// Whether backups are also added when an existing database without backups is updated.
+    /// Defaults to `Never`: they are only added on creation.
     #[serde(default)]
     pub on_update: OnUpdate,
-    /// Whether a change may also do so where the operator then restarts the database.
+    /// Allows adding backups on update even if the operator then restarts the database. Defaults to
+    /// false.
     #[serde(default)]
     pub allow_restart: bool,
-    /// Where backups are stored.
+    /// Storage that backups are written to.
     pub storage: StorageSpec,
-    /// What is done where the secret of the storage is absent or lacks a key; absent: `Skip`.
+    /// Action to take if the storage Secret does not exist or lacks a key. Defaults to `Skip`.
     #[serde(default)]
     pub missing_secret: MissingSecret,
-    /// Whether the logs are stored too, so that any instant can be restored; absent: they are not.
+    /// Log archiving for point-in-time recovery. Disabled if unset.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub point_in_time: Option<PointInTime>,
-    /// When a backup is made, and how many are kept.
+    /// Backup schedules, each with the number of backups to keep.
     #[schemars(length(min = 1, max = 16))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub schedules: Vec<ScheduleSpec>,
-    /// By up to how many minutes the minute of a schedule is moved within its hour, by the name of the database, so that not all begin at once.
+    /// Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
+    /// not all start at once. The shift is derived from the namespace and name of the database.
     #[serde(default)]
     #[schemars(range(max = 59))]
     pub jitter_minutes: u32,
-    /// How far back a database can be restored, such as `30d`, `8w` or `12m`, for operators that keep by one window instead of counts; absent: as far as the oldest backup of the schedules.
+    /// How far back a database can be restored, such as `30d`, `8w` or `12m`. Used for operators
+    /// that retain backups by a single time window instead of by count. Defaults to the age of the
+    /// oldest backup that the schedules keep.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 16), regex(pattern = r"^[1-9][0-9]*[dwm]$"))]
     pub recovery_window: Option<String>,
-    /// Images that make backups, by kind of database and then by release of its server, such as `8.4`; by a whole image of a server where its tag tells no release; `*` for any.
+    /// Backup images, keyed by database kind and then by server release, such as `8.4`. Use the
+    /// full server image as the key if its tag contains no release, or `*` to match any server.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub images: BTreeMap<String, BTreeMap<String, String>>,
-    /// Fields of the operator's backup section for which there is no word here, verbatim, by kind of database.
+    /// Additional fields for the operator's backup section that have no equivalent in this API,
+    /// keyed by database kind. They are copied verbatim.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schemars(schema_with = "verbatim")]
     pub overrides: BTreeMap<String, Map<String, Value>>,
 }
 
-/// To which databases defaults apply.
+/// Selects the databases that BackupDefaults apply to.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AppliesTo {
-    /// Those in namespaces with these labels; absent: in every namespace. A database or namespace with the annotation `firebreak.dev/backup-defaults: ignore` is left alone.
+    /// Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
+    /// and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub namespaces: Option<Selector>,
-    /// Those of these kinds: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `*` for every database.
+    /// Database kinds, such as `PerconaXtraDBCluster` or, with the API group,
+    /// `Cluster.postgresql.cnpg.io`. `*` matches every supported kind.
     #[schemars(length(min = 1, max = 64))]
     pub databases: Vec<String>,
 }
 
-/// Whether a change of a database without backups gives it backups.
+/// Whether backups are added when a database without backups is updated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnUpdate {
-    /// It does not.
+    /// Do not add backups on update.
     #[default]
     Never,
-    /// It does, where its operator does not restart the database for it.
+    /// Add backups on update, unless the operator would restart the database and `allowRestart` is
+    /// false.
     Inject,
 }
 
-/// What is done where the secret of the storage is absent or lacks a key.
+/// Action to take if the storage Secret does not exist or lacks a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum MissingSecret {
-    /// Nothing is added, and a warning says why.
+    /// Add nothing, and return a warning.
     #[default]
     Skip,
-    /// Backups are added all the same, with a warning.
+    /// Add backups anyway, and return a warning.
     Inject,
 }
 
-/// Where backups are stored.
+/// Storage that backups are written to.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct StorageSpec {
-    /// What the storage is called in the database; the name of the ObjectStore where an operator has such.
+    /// Name of the storage in the database's spec. For operators that use ObjectStores, the name of
+    /// the ObjectStore.
     #[schemars(
         length(min = 1, max = 48),
         regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
     )]
     pub name: String,
-    /// A bucket that speaks the protocol of S3.
+    /// S3-compatible bucket.
     pub s3: S3Spec,
-    /// A part of every path that is changed when a database begins anew under its old name; absent: `1`. The annotation `firebreak.dev/backup-epoch` of a database says it for that one.
+    /// Segment of every backup path. Change it when a database is recreated under its old name.
+    /// Defaults to `1`. The annotation `firebreak.dev/backup-epoch` on a database overrides it for
+    /// that database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(
         length(min = 1, max = 32),
         regex(pattern = r"^[A-Za-z0-9][A-Za-z0-9_.-]*$")
     )]
     pub epoch: Option<String>,
-    /// Whether the data of a backup goes with it when it is one too many; absent: it does. Needs the right to delete in the bucket.
+    /// Whether the data of a backup is deleted from the bucket when the backup exceeds the
+    /// retention count. Requires permission to delete objects in the bucket. Defaults to true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delete_data: Option<bool>,
 }
 
-/// A bucket that speaks the protocol of S3.
+/// An S3-compatible bucket.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct S3Spec {
-    /// Its name.
+    /// Name of the bucket.
     #[schemars(length(min = 1, max = 63))]
     pub bucket: String,
-    /// The path within the bucket, in which `{namespace}` and `{name}` must stand for those of the database; absent: `{namespace}/{name}`.
+    /// Path within the bucket. Must contain `{namespace}` and `{name}`, which are replaced with
+    /// those of the database. Defaults to `{namespace}/{name}`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 512))]
     pub prefix: Option<String>,
-    /// Its region.
+    /// Region of the bucket.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
     pub region: Option<String>,
-    /// The URL of the server; absent: the one of AWS.
+    /// URL of the S3 endpoint. Defaults to AWS.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 512), regex(pattern = r"^https?://[^/\s]+/?$"))]
     pub endpoint_url: Option<String>,
-    /// The secret with `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the namespace of the database.
+    /// Name of the Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the
+    /// namespace of the database.
     #[schemars(length(min = 1, max = 253))]
     pub credentials_secret: String,
-    /// Whether the certificate of the server is verified; absent: it is.
+    /// Whether to verify the TLS certificate of the endpoint. Defaults to true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verify_tls: Option<bool>,
 }
 
-/// How the logs are stored.
+/// Log archiving for point-in-time recovery.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PointInTime {
-    /// Whether they are.
+    /// Whether logs are archived.
     pub enabled: bool,
-    /// How often; absent: as the operator does.
+    /// Interval between log uploads. Defaults to the operator's own default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub interval: Option<Span>,
 }
 
-/// When a backup is made, and how many are kept.
+/// A backup schedule and the number of backups to keep.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScheduleSpec {
-    /// Its name.
+    /// Name of the schedule.
     #[schemars(
         length(min = 1, max = 32),
         regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
     )]
     pub name: String,
-    /// When, in five fields or as `@daily`. It counts in the time zone of the operator, mostly UTC.
+    /// Five-field cron expression, or a descriptor such as `@daily`. Evaluated in the time zone of
+    /// the operator, usually UTC.
     #[schemars(length(min = 1, max = 128))]
     pub schedule: String,
-    /// How many of its backups are kept.
+    /// Number of backups to keep for this schedule.
     #[schemars(range(min = 1, max = 1000))]
     pub keep: u32,
 }
 
-/// What is known of defaults.
+/// Observed state of BackupDefaults.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BackupDefaultsStatus {
-    /// The generation that the conditions are about.
+    /// Generation that the conditions refer to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
-    /// How many databases have backups of these defaults.
+    /// Number of databases that have backups from these defaults.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub injected: Option<u32>,
-    /// Databases without backups to which these defaults apply.
+    /// Databases that match these defaults but have no backups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unprotected: Vec<UnprotectedSpec>,
-    /// `Ready`: whether they can be used. `StorageReachable`: whether an object could be stored and deleted.
+    /// `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
+    /// object could be written to the storage and deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }
@@ -205,25 +224,25 @@ pub struct BackupDefaultsStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct UnprotectedSpec {
-    /// Its kind.
+    /// Kind of the database.
     pub kind: String,
-    /// Its namespace.
+    /// Namespace of the database.
     pub namespace: String,
-    /// Its name.
+    /// Name of the database.
     pub name: String,
-    /// Why it has none.
+    /// Reason why the database has no backups.
     pub reason: String,
 }
 
 fn verbatim(_: &mut SchemaGenerator) -> Schema {
     json_schema!({
         "type": "object",
-        "description": "Fields of the operator's backup section for which there is no word here, verbatim, by kind of database.",
+        "description": "Additional fields for the operator's backup section that have no equivalent in this API, keyed by database kind. They are copied verbatim.",
         "additionalProperties": {"type": "object", "x-kubernetes-preserve-unknown-fields": true},
     })
 }
 
-/// The CustomResourceDefinition of BackupDefaults.
+/// Returns the CRD of BackupDefaults.
 #[must_use]
 pub fn crd() -> CustomResourceDefinition {
     policy::tidied(BackupDefaults::crd())

@@ -1,4 +1,4 @@
-//! What a dialect is given, and what it answers.
+//! Input and output types of dialects.
 
 use std::collections::BTreeSet;
 
@@ -17,13 +17,13 @@ use crate::backup::schema::Schema;
 use crate::backup::spec::{MissingSecret, ScheduleSpec};
 use crate::object::{Field, Object, Unreadable};
 
-/// The annotation of a database that begins anew under its old name.
+/// Annotation that gives a database a new backup path when it is recreated under its old name.
 pub(super) const EPOCH: &str = "firebreak.dev/backup-epoch";
 
-/// The label of objects that we make.
+/// Label that marks the objects that firebreak creates.
 const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 
-/// A database that may be given backups.
+/// A database that is a candidate for injection, with its defaults, CRD schema and cluster state.
 #[derive(Clone, Copy)]
 pub(in crate::backup) struct Case<'a> {
     pub(in crate::backup) dialect: &'static Dialect,
@@ -35,27 +35,28 @@ pub(in crate::backup) struct Case<'a> {
     pub(in crate::backup) around: &'a dyn Around,
 }
 
-/// What a dialect would add.
+/// The additions that a dialect proposes.
 #[derive(Debug, Default)]
 pub(in crate::backup) struct Proposal {
     pub(in crate::backup) additions: Additions,
     pub(in crate::backup) warnings: Vec<String>,
-    /// Whether the operator restarts a running database for it.
+    /// Whether the operator restarts a running database to apply the additions.
     pub(in crate::backup) restarts: bool,
-    /// Whether it is never added to a database that is there already, whoever permits it.
+    /// Whether the additions are only for new databases, regardless of `onUpdate` and
+    /// `allowRestart`.
     pub(in crate::backup) only_new: bool,
-    /// Why nothing is added, where nothing is.
+    /// Reason to report if there are no additions.
     pub(in crate::backup) left: Option<Left>,
 }
 
-/// The objects that make the backups of a database beside it.
+/// Separate objects that schedule the backups of a database.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Companions {
-    /// The objects.
+    /// Manifests of the objects.
     pub objects: Vec<Value>,
-    /// The defaults that they are of.
+    /// Name of the BackupDefaults that they are generated from.
     pub defaults: Option<String>,
-    /// What whoever has the database should know of them, each in one line below 256 characters.
+    /// Warnings for the owner of the database, each a single line of fewer than 256 characters.
     pub warnings: Vec<String>,
 }
 
@@ -74,7 +75,7 @@ impl Proposal {
         self.warnings.push(warning.into());
     }
 
-    /// Something is left as it is, and whoever wrote it hears why.
+    /// Records that a field is left unchanged, and warns the user with `reason`.
     pub(super) fn off(&mut self, why: impl Into<String>) {
         let why = why.into();
         self.warnings.push(why.clone());
@@ -88,7 +89,7 @@ impl From<Unreadable> for Left {
     }
 }
 
-/// A section of backups of which something would be refused by the operator.
+/// Returns the skip for a backup section that the operator would reject because of `field`.
 pub(super) fn incomplete(field: &Field<'_>, why: &str) -> Left {
     let message = format!("{}: {why}; no backups are added", field.path());
     Left::new(Why::Incomplete, message)
@@ -99,17 +100,18 @@ impl<'a> Case<'a> {
         self.object.spec()
     }
 
-    /// Its name. Where the API server is yet to make one, nothing can be called by it.
+    /// Returns the name of the database. Fails if the API server has not generated it yet.
     pub(super) fn named(&self) -> Result<&'a str, Left> {
         if self.name.is_empty() {
-            let message = "metadata.name: empty, and its backups need a path of their own; no backups are added";
+            let message =
+                "metadata.name: empty, but required for a unique backup path; no backups are added";
             return Err(Left::new(Why::Unknown, message));
         }
         Ok(self.name)
     }
 
-    /// What was chosen to change when the database begins anew under its old name; none where nobody
-    /// chose.
+    /// Returns the epoch from the database's annotation or else from the defaults, or `None` if
+    /// neither sets one.
     pub(super) fn pinned_epoch(&self) -> Result<Option<&'a str>, Left> {
         let own = self.object.annotation(EPOCH);
         let epoch = own.or(self.one.spec.storage.epoch.as_deref());
@@ -126,8 +128,8 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// The path of this database within the bucket: its namespace, its name, and what changes when it
-    /// begins anew.
+    /// Returns the path of this database within the bucket, built from its namespace, name and
+    /// epoch.
     pub(super) fn place(&self) -> Result<String, Left> {
         let epoch = self.pinned_epoch()?.unwrap_or("1");
         let prefix = self.one.spec.storage.s3.prefix.as_deref();
@@ -138,13 +140,13 @@ impl<'a> Case<'a> {
         Ok(format!("{prefix}/{epoch}"))
     }
 
-    /// Whether the secret of the storage is there with these keys: what is to be said of it where
-    /// backups are added without.
+    /// Checks that the storage Secret exists and has `keys`. If not, returns a warning with
+    /// `missingSecret: Inject`, and fails otherwise.
     pub(super) fn secret(&self, keys: &[&str]) -> Result<Option<String>, Left> {
         self.secret_of(&self.one.spec.storage.s3.credentials_secret, keys)
     }
 
-    /// Whether a secret is there with these keys.
+    /// Checks that the Secret `name` exists and has `keys`.
     pub(super) fn secret_of(&self, name: &str, keys: &[&str]) -> Result<Option<String>, Left> {
         self.secret_that(name, |found| {
             let missing = keys.iter().filter(|key| !found.contains(**key));
@@ -153,11 +155,11 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Whether the secret of the storage holds a file with this ending, which alone is read.
+    /// Checks that the storage Secret has a key that ends in `suffix`. Other files are not read.
     pub(super) fn secret_of_files(&self, ending: &str) -> Result<Option<String>, Left> {
         self.secret_that(&self.one.spec.storage.s3.credentials_secret, |found| {
             let any = found.iter().any(|key| key.ends_with(ending));
-            (!any).then(|| format!("has no key that ends in {ending}, and no other file is read"))
+            (!any).then(|| format!("has no key that ends in {ending}, and other keys are ignored"))
         })
     }
 
@@ -166,10 +168,10 @@ impl<'a> Case<'a> {
         name: &str,
         lacks: impl Fn(&BTreeSet<String>) -> Option<String>,
     ) -> Result<Option<String>, Left> {
-        let named = format!("secret {}/{name}", self.namespace);
+        let named = format!("Secret {}/{name}", self.namespace);
         let wrong = match self.around.secret(self.namespace, name) {
-            Secret::Absent => format!("{named} is not there"),
-            Secret::Untold => format!("whether {named} is there is not known"),
+            Secret::Absent => format!("{named} does not exist"),
+            Secret::Untold => format!("cannot determine whether {named} exists"),
             Secret::Keyless => return Ok(None),
             Secret::Present(found) => match lacks(&found) {
                 None => return Ok(None),
@@ -181,14 +183,14 @@ impl<'a> Case<'a> {
                 let message = format!("{wrong}; no backups are added");
                 Err(Left::new(Why::Secret, message))
             }
-            MissingSecret::Inject => {
-                Ok(Some(format!("{wrong}; its backups will fail until it is")))
-            }
+            MissingSecret::Inject => Ok(Some(format!(
+                "{wrong}; backups will fail without the credentials"
+            ))),
         }
     }
 
-    /// An object beside the database, without its spec. No label of the database is copied: a tool
-    /// that tracks by one would adopt the object and prune it.
+    /// Builds a companion object without its spec. The labels of the database are not copied,
+    /// because a tool that tracks objects by label would adopt the companion and prune it.
     pub(super) fn companion(&self, api_version: &str, kind: &str, schedule: &str) -> Value {
         let mut metadata = json!({
             "name": beside(self.name, schedule),
@@ -196,7 +198,7 @@ impl<'a> Case<'a> {
             "labels": {MANAGED_BY: "firebreak"},
         });
         let uid = self.object.root().get("metadata").get("uid");
-        // An owner without a UID would be refused.
+        // An owner reference without a UID would be rejected.
         if let Ok(Some(uid)) = uid.text() {
             metadata["ownerReferences"] = json!([{
                 "apiVersion": self.object.reference().api_version(),
@@ -210,42 +212,41 @@ impl<'a> Case<'a> {
         json!({"apiVersion": api_version, "kind": kind, "metadata": metadata})
     }
 
-    /// Whether an object beside the database is one that we made.
+    /// Whether `object` is a companion that firebreak created for this database.
     pub(super) fn is_ours(&self, object: &Object) -> bool {
         object.label(MANAGED_BY) == Some("firebreak")
             && is_beside(&object.reference().name, self.name)
     }
 
-    /// Storage that logs are archived to was reached: where it is not, they fill the disk of the
-    /// database until it stops.
+    /// Checks that the storage was verified to be reachable. Logs that cannot be archived fill the
+    /// disk until the database stops.
     pub(super) fn reached(&self) -> Result<(), Left> {
         if self.around.is_reachable(&self.one.name) {
             return Ok(());
         }
         let message = format!(
-            "the storage of {} was not verified to be reachable, and logs that cannot be archived fill \
-             the disk; no backups are added",
+            "the storage of {} has not been verified to be reachable, and logs that cannot be \
+             archived fill the disk; no backups are added",
             self.one
         );
         Err(Left::new(Why::Storage, message))
     }
 
-    /// A schedule of the defaults as the operator writes it.
+    /// Renders a schedule of the defaults in the operator's cron syntax, with jitter applied.
     pub(super) fn cron(&self, schedule: &ScheduleSpec) -> Result<String, Left> {
         let jitter = self.one.spec.jitter_minutes;
         let moved = cadence::moved(self.namespace, self.name, jitter);
         let said = self.dialect.notation.say(&schedule.schedule, moved);
         said.map_err(|accepted| {
             let message = format!(
-                "schedule {:?} of {} cannot be said to {}, which takes {accepted}; no backups are added",
+                "schedule {:?} of {} is not supported by {}, expected {accepted}; no backups are added",
                 schedule.schedule, self.one, self.dialect.kind
             );
             Left::new(Why::Impossible, message)
         })
     }
 
-    /// The image that makes backups of a server: by its whole image, by the release its tag tells,
-    /// or for any.
+    /// Looks up the backup image for a server: by its full image, then by its release, then by `*`.
     pub(super) fn image(&self, server: Option<&str>, release: Option<Release>) -> Option<&'a str> {
         let of_kind = |(kind, images)| self.dialect.is_named(kind).then_some(images);
         let images = self
@@ -260,15 +261,15 @@ impl<'a> Case<'a> {
         found.next().map(String::as_str)
     }
 
-    /// A field of the defaults for this kind alone, as it is written.
+    /// Returns a field of the `overrides` for this kind, verbatim.
     pub(super) fn own_field(&self, key: &str) -> Option<&'a Value> {
         let mut overrides = self.one.spec.overrides.iter();
         let (_, fields) = overrides.find(|(kind, _)| self.dialect.is_named(kind))?;
         fields.get(key)
     }
 
-    /// The fields of the defaults for this kind alone that its schema knows below `section`, and
-    /// those that it does not.
+    /// Returns the `overrides` for this kind that are valid under `section` of the CRD schema, and
+    /// a warning for each one that is not.
     pub(super) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
         let mut overrides = self.one.spec.overrides.iter();
         let found = overrides.find(|(kind, _)| self.dialect.is_named(kind));
@@ -281,7 +282,7 @@ impl<'a> Case<'a> {
             } else {
                 let path = path.join(".");
                 unknown.push(format!(
-                    "{path} of {} does not fit this database and is not added",
+                    "override {path} of {} does not match the CRD schema of this database and is not added",
                     self.one
                 ));
             }
@@ -289,7 +290,8 @@ impl<'a> Case<'a> {
         (known, unknown)
     }
 
-    /// The credentials of the storage as operators of Percona write an S3 storage.
+    /// Returns the credentials, region and endpoint in the format of the Percona operators' S3
+    /// storage.
     pub(super) fn s3(&self) -> Map<String, Value> {
         let s3 = &self.one.spec.storage.s3;
         let mut map = Map::new();
@@ -302,19 +304,20 @@ impl<'a> Case<'a> {
         map
     }
 
-    /// How often logs are stored, in seconds.
+    /// Returns the interval between log uploads, in seconds.
     pub(super) fn log_interval(&self) -> Option<u64> {
         let interval = self.one.spec.point_in_time.as_ref()?.interval?;
         Some(interval.0.as_secs().max(1))
     }
 
-    /// How a backup that is one too many goes.
+    /// Builds the `retention` field that keeps `keep` backups.
     pub(super) fn retention(&self, keep: u32) -> Value {
         let deletes = self.one.spec.storage.delete_data.unwrap_or(true);
         json!({"type": "count", "count": keep, "deleteFromStorage": deletes})
     }
 
-    /// Whether the `crVersion` of the object is at least this; it is the operator's own where none is.
+    /// Whether `spec.crVersion` is at least `minimum`. An unset value means the operator's own
+    /// version, and passes.
     pub(super) fn cr_version_is_at_least(&self, least: Release) -> Result<bool, Left> {
         let field = self.spec().get("crVersion");
         match field.text()? {

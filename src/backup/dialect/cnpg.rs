@@ -1,7 +1,7 @@
-//! CloudNativePG: an entry of `spec.plugins` that names an ObjectStore, or the store within the
-//! cluster that 1.31 removes; and a ScheduledBackup beside it.
+//! CloudNativePG. Backups use either an entry of `spec.plugins` that names an ObjectStore, or the
+//! in-tree store that 1.31 removes. Both need a companion ScheduledBackup.
 //!
-//! An entry for a plugin that is not installed stops all work of the operator on the cluster.
+//! An entry for a plugin that is not installed stops the operator from reconciling the cluster.
 
 use serde_json::{Value, json};
 
@@ -17,9 +17,9 @@ use crate::object::{Field, Object};
 
 const GROUP: &str = "postgresql.cnpg.io";
 const PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
-/// The field of the defaults' overrides that asks for the store within the cluster.
+/// Field of the in-tree store. Setting it in the `overrides` of the defaults requests that store.
 const STORE: &str = "barmanObjectStore";
-/// The field of snapshots of volumes, and the method that makes them.
+/// Name of both the volume snapshot field and the corresponding backup method.
 const SNAPSHOT: &str = "volumeSnapshot";
 
 pub(super) const DIALECT: Dialect = Dialect {
@@ -46,26 +46,26 @@ fn refuses(spec: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
     let alike = spec.storage.name == spec.storage.s3.credentials_secret;
     alike.then_some((
         "storage.name",
-        "a name that is not that of the secret: the ObjectStore would be called as its secret",
+        "a name other than that of the credentials Secret: the ObjectStore would have the same name as its Secret",
     ))
 }
 
 fn notes(spec: &BackupDefaultsSpec) -> Option<String> {
     let several = spec.schedules.len() > 1;
-    let note = "it keeps by one window, so only the most frequent schedule is made; weeklies and monthlies cannot be kept longer";
+    let note = "the operator has a single retention window, so only the most frequent schedule is used; weekly and monthly backups cannot be kept longer";
     several.then(|| note.to_owned())
 }
 
 fn rests(object: &Object) -> Option<String> {
     if object.annotation("cnpg.io/hibernation") == Some("on") {
-        return Some("it is hibernated".to_owned());
+        return Some("the cluster is hibernated".to_owned());
     }
     if object.annotation("cnpg.io/skipWalArchiving") == Some("enabled") {
-        return Some("its annotation cnpg.io/skipWalArchiving is enabled".to_owned());
+        return Some("the annotation cnpg.io/skipWalArchiving is enabled".to_owned());
     }
     let replica = object.spec().get("replica");
     let follows = replica.is_set() && replica.get("enabled").boolean() != Ok(Some(false));
-    follows.then(|| "spec.replica: it follows another cluster".to_owned())
+    follows.then(|| "spec.replica: the cluster is a replica of another cluster".to_owned())
 }
 
 fn clashes(spec: &Field<'_>) -> Option<String> {
@@ -76,7 +76,8 @@ fn clashes(spec: &Field<'_>) -> Option<String> {
     });
     let twice = archives && spec.get("backup").get(STORE).is_set();
     twice.then(|| {
-        "spec.plugins: one archives the log, as spec.backup.barmanObjectStore does".to_owned()
+        "spec.plugins: a plugin archives WAL in addition to spec.backup.barmanObjectStore"
+            .to_owned()
     })
 }
 
@@ -88,20 +89,21 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     }
     if backup.get(STORE).is_set() {
         if !backup.get("retentionPolicy").is_set() {
-            proposal.warn("spec.backup.retentionPolicy is not set, so no backup ever goes");
+            proposal.warn("spec.backup.retentionPolicy is not set, so backups are never deleted");
         }
         return Ok(proposal);
     }
     if backup.get(SNAPSHOT).is_set() {
-        proposal.warn("spec.backup.volumeSnapshot: this operator deletes no snapshot, whatever retentionPolicy says: delete old ones yourself");
+        proposal.warn("spec.backup.volumeSnapshot: this operator never deletes snapshots, regardless of retentionPolicy; delete old ones yourself");
     }
     if plugins.is_set() {
-        proposal
-            .off("spec.plugins is set and archives no logs: left as it is, so no backup is made");
+        proposal.off(
+            "spec.plugins is set but has no WAL archiver: left unchanged, so no backups are taken",
+        );
         return Ok(proposal);
     }
     if backup.get(SNAPSHOT).is_set() {
-        proposal.off("spec.backup has snapshots and no archive of logs: left as it is, so no instant between snapshots can be restored");
+        proposal.off("spec.backup has snapshots but no WAL archive: left unchanged, so point-in-time recovery is not possible");
         return Ok(proposal);
     }
     if is_installed(case)? {
@@ -110,14 +112,15 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
         within(case, more, &mut proposal)?;
     } else {
         let message = format!(
-            "spec.plugins: the plugin {PLUGIN} is not installed, and an entry for it would stop the operator; no backups are added"
+            "spec.plugins: the plugin {PLUGIN} is not installed, and an entry for it would block the operator; no backups are added"
         );
         return Err(Left::new(Why::Impossible, message));
     }
     Ok(proposal)
 }
 
-/// The plugin through which a cluster archives its logs: the one that is known, or another that says so.
+/// Returns the plugin that archives the cluster's WAL: the Barman Cloud plugin, or else one with
+/// `isWALArchiver`.
 fn archiver(object: &Object) -> Option<&str> {
     let plugins = object.spec().get("plugins").items().unwrap_or_default();
     let archives = plugins.iter().filter(|it| {
@@ -132,7 +135,7 @@ fn archiver(object: &Object) -> Option<&str> {
 fn is_installed(case: &Case<'_>) -> Result<bool, Left> {
     let services = case.around.objects("", "Service", "");
     let services = services.ok_or_else(|| {
-        let message = format!("spec.plugins: whether the plugin {PLUGIN} is installed is not known; no backups are added");
+        let message = format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed; no backups are added");
         Left::new(Why::Unknown, message)
     })?;
     Ok(services
@@ -140,7 +143,8 @@ fn is_installed(case: &Case<'_>) -> Result<bool, Left> {
         .any(|it| it.label("cnpg.io/pluginName") == Some(PLUGIN)))
 }
 
-/// The name under which the archive is stored: another one when the cluster begins anew.
+/// Returns the `serverName` of the archive if an epoch is set, so that a recreated cluster can use
+/// a new archive.
 fn server_name(case: &Case<'_>) -> Result<Option<String>, Left> {
     let name = case.named()?;
     let epoch = case.pinned_epoch()?;
@@ -159,9 +163,10 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     let stores = case
         .around
         .objects("barmancloud.cnpg.io", "ObjectStore", case.namespace);
-    let stores = stores.ok_or_else(|| refuse(Why::Unknown, "whether it is there is not known"))?;
+    let stores =
+        stores.ok_or_else(|| refuse(Why::Unknown, "cannot determine whether it exists"))?;
     let found = stores.iter().find(|it| it.reference().name == *store);
-    let found = found.ok_or_else(|| refuse(Why::Storage, "is not there"))?;
+    let found = found.ok_or_else(|| refuse(Why::Storage, "not found"))?;
     let configuration = found.spec().get("configuration");
     let path = configuration
         .get("destinationPath")
@@ -170,14 +175,14 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     if !path.split('/').any(|part| part == case.namespace) {
         return Err(refuse(
             Why::Storage,
-            "its destinationPath does not contain the namespace, so that clusters of one name would share it",
+            "destinationPath does not contain the namespace, so clusters with the same name would share it",
         ));
     }
     let endpoint = configuration.get("endpointURL").text()?;
     if !is_tried(&case.one.spec.storage.s3, path, endpoint) {
         return Err(refuse(
             Why::Storage,
-            "its bucket or endpointURL is not that of storage.s3, so whether it takes logs is not known",
+            "bucket or endpointURL differs from storage.s3, so it has not been verified to accept WAL",
         ));
     }
     let key = configuration.get("s3Credentials").get("accessKeyId");
@@ -189,7 +194,7 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     let own = server.as_deref().unwrap_or(case.name);
     begins_elsewhere(case, |source| {
         let parameters = source.get("plugin").get("parameters");
-        // The plugin reads a source that says no name under that of the new cluster.
+        // For a source without `serverName`, the plugin uses the name of the new cluster.
         parameters.get("barmanObjectName").text() == Ok(Some(store))
             && serves(&parameters, Some(case.name), own)
     })?;
@@ -203,19 +208,19 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     proposal.restarts = true;
     if !found.spec().get("retentionPolicy").is_set() {
         proposal.warn(format!(
-            "ObjectStore {store} has no retentionPolicy, so no backup ever goes"
+            "ObjectStore {store} has no retentionPolicy, so backups are never deleted"
         ));
     }
     Ok(())
 }
 
-/// The store within the cluster, for releases that still have it.
+/// Proposes the in-tree store, for releases that still have it.
 fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), Left> {
     if !case
         .schema
         .has("spec.backup.barmanObjectStore.destinationPath")
     {
-        let message = "spec.backup.barmanObjectStore: this release does not know it any more; no backups are added";
+        let message = "spec.backup.barmanObjectStore: no longer supported by this release; no backups are added";
         return Err(Left::new(Why::Impossible, message));
     }
     proposal.warnings.extend(case.secret(KEYS)?);
@@ -244,7 +249,7 @@ fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), 
     }
     if s3.region.is_some() {
         proposal.warn(
-            "spec.backup.barmanObjectStore.s3Credentials.region: not added, because this operator takes it from a secret; storage.s3.region is not said",
+            "spec.backup.barmanObjectStore.s3Credentials.region: not added, because this operator reads it from a Secret; storage.s3.region is ignored",
         );
     }
     let chosen = case.one.spec.recovery_window.clone();
@@ -252,7 +257,7 @@ fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), 
     let keeps = chosen.or_else(|| window(&case.one.spec.schedules));
     if let (Some(window), false) = (&keeps, is_chosen) {
         proposal.warn(format!(
-            "spec.backup.retentionPolicy: {window}, one window that is as long as the counts of the schedules reach; recoveryWindow chooses another"
+            "spec.backup.retentionPolicy: set to {window}, a single window that covers the keep counts of all schedules; set recoveryWindow to override it"
         ));
     }
     if case.spec().get("backup").is_set() {
@@ -280,19 +285,20 @@ fn scheduled(around: &dyn Around, namespace: &str, name: &str) -> Option<Vec<Obj
 
 fn lacks(object: &Object, around: &dyn Around) -> Option<String> {
     if method(object).is_none() {
-        return Some("neither spec.plugins nor spec.backup stores anything".to_owned());
+        return Some("neither spec.plugins nor spec.backup configures backup storage".to_owned());
     }
     let it = object.reference();
     let found = scheduled(around, &it.namespace, &it.name)?;
     let Some(first) = found.first() else {
-        return Some("no ScheduledBackup names it".to_owned());
+        return Some("no ScheduledBackup refers to the cluster".to_owned());
     };
     let is_suspended = |it: &Object| it.spec().get("suspend").boolean() == Ok(Some(true));
     let none = found.iter().all(is_suspended);
     none.then(|| format!("ScheduledBackup {} is suspended", first.reference().name))
 }
 
-/// How a cluster makes backups. The operator's own default is wrong for clusters with the plugin.
+/// Returns the backup method of a cluster. The operator's default is incorrect for clusters that
+/// use the plugin.
 fn method(object: &Object) -> Option<&'static str> {
     let backup = object.spec().get("backup");
     if archiver(object).is_some() {
@@ -304,29 +310,32 @@ fn method(object: &Object) -> Option<&'static str> {
     }
 }
 
-/// One ScheduledBackup, unless the user has their own.
+/// Returns one ScheduledBackup, unless the user has created their own.
 fn companions(case: &Case<'_>) -> Result<Companions, Left> {
     let found = scheduled(case.around, case.namespace, case.named()?);
     let found = found.ok_or_else(|| {
         Left::new(
             Why::Unknown,
-            "whether it has a ScheduledBackup is not known",
+            "cannot determine whether the cluster has a ScheduledBackup",
         )
     })?;
     if let Some(own) = found.iter().find(|it| !case.is_ours(it)) {
-        let message = format!("ScheduledBackup {} is its own", own.reference().name);
+        let message = format!(
+            "the cluster already has ScheduledBackup {}",
+            own.reference().name
+        );
         return Err(Left::new(Why::Complete, message));
     }
     let none = || {
         Left::new(
             Why::Incomplete,
-            "it stores no backups, so none are scheduled",
+            "the cluster has no backup storage, so no backups are scheduled",
         )
     };
     let method = method(case.object).ok_or_else(none)?;
     if let Some(other) = archiver(case.object).filter(|it| *it != PLUGIN) {
         let message = format!(
-            "whether its plugin {other} makes backups is not known: make a ScheduledBackup for it yourself"
+            "cannot determine whether the plugin {other} takes backups: create a ScheduledBackup for the cluster yourself"
         );
         return Err(Left::new(Why::Incomplete, message));
     }
@@ -348,13 +357,13 @@ fn companions(case: &Case<'_>) -> Result<Companions, Left> {
     let mut companions = Companions::default();
     let others: Vec<&str> = sorted.iter().skip(1).map(|it| it.name.as_str()).collect();
     let keeps = if method == SNAPSHOT {
-        "deletes no snapshot, so that more schedules would keep nothing longer"
+        "never deletes snapshots, so more schedules would not keep anything longer"
     } else {
-        "keeps by one window, which would not keep them longer"
+        "has a single retention window, which would not keep them longer"
     };
     if !others.is_empty() {
         companions.warn(format!(
-            "ScheduledBackup: only {} is made, and not {}: this operator {keeps}",
+            "ScheduledBackup: only created for {}, not for {}: this operator {keeps}",
             schedule.name,
             others.join(" and ")
         ));

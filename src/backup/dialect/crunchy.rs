@@ -1,5 +1,5 @@
-//! Crunchy PostgresCluster: `spec.backups`, a one-way door: once it has made a repository host, the
-//! operator stops all its work on a cluster from which the section disappears.
+//! Crunchy PostgresCluster. Adding `spec.backups` is irreversible: once the operator has created a
+//! repository host, it stops reconciling a cluster from which the section is removed.
 
 use super::case::{Case, Proposal};
 use super::names::cron_job;

@@ -1,4 +1,5 @@
-//! InnoDBCluster: `spec.backupProfiles` and `spec.backupSchedules`. Dumps, kept forever, without logs.
+//! InnoDBCluster. Backups are configured in `spec.backupProfiles` and `spec.backupSchedules`. They
+//! are dumps that are kept forever, and no logs are archived.
 
 use serde_json::{Map, Value, json};
 
@@ -11,7 +12,7 @@ use crate::backup::known::Around;
 use crate::backup::spec::ScheduleSpec;
 use crate::object::{Field, Object};
 
-/// The file that mysqlsh reads from the secret.
+/// Key of the Secret that mysqlsh reads as a file.
 const KEYS: &[&str] = &["credentials"];
 
 pub(super) const DIALECT: Dialect = Dialect {
@@ -38,7 +39,7 @@ fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
         .unwrap_or_default();
     let is_on = |it: &Field<'_>| it.get("enabled").boolean() != Ok(Some(false));
     let none = !schedules.iter().any(is_on);
-    none.then(|| "spec.backupSchedules has no entry that is enabled".to_owned())
+    none.then(|| "spec.backupSchedules has no enabled entry".to_owned())
 }
 
 fn clashes(spec: &Field<'_>) -> Option<String> {
@@ -52,9 +53,7 @@ fn clashes(spec: &Field<'_>) -> Option<String> {
         let field = schedule.get("backupProfileName");
         let name = field.text().ok().flatten().filter(is_unknown)?;
         let path = field.path();
-        Some(format!(
-            "{path}: {name:?} is no profile of spec.backupProfiles"
-        ))
+        Some(format!("{path}: {name:?} is not in spec.backupProfiles"))
     })
 }
 
@@ -66,7 +65,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     let mut proposal = Proposal::default();
     if schedules.is_set() {
         if schedules.items()?.is_empty() {
-            proposal.off("spec.backupSchedules is empty: left as it is, so no backup is ever made");
+            proposal.off("spec.backupSchedules is empty: left unchanged, so no backups are taken");
         }
         return Ok(proposal);
     }
@@ -96,9 +95,9 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     };
     let all: Result<Vec<Value>, Left> = case.one.spec.schedules.iter().map(schedule).collect();
     proposal.add(&["spec", "backupSchedules"], Value::Array(all?));
-    proposal.warn("spec.backupSchedules: this operator keeps every dump; a lifecycle of the bucket lets them go");
+    proposal.warn("spec.backupSchedules: this operator never deletes dumps; use a bucket lifecycle rule to expire them");
     if case.one.has_logs() {
-        proposal.warn("spec.backupSchedules: this operator stores no logs; no instant between dumps can be restored");
+        proposal.warn("spec.backupSchedules: this operator does not archive logs, so point-in-time recovery is not possible");
     }
     Ok(proposal)
 }
@@ -117,7 +116,7 @@ fn ours(case: &Case<'_>, name: &str, proposal: &mut Proposal) -> Result<Value, L
         .text()?
         .map(|prefix| prefix.trim_matches('/'));
     if source.get("bucketName").text()? == Some(&settings.bucket) && from == Some(&place) {
-        let message = "spec.initDB: it begins from the place where its backups would go; no backups are added";
+        let message = "spec.initDB: the cluster is initialized from the location that its backups would be written to; no backups are added";
         return Err(Left::new(Why::SamePlace, message));
     }
     proposal.warnings.extend(case.secret(KEYS)?);

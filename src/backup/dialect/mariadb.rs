@@ -1,4 +1,5 @@
-//! mariadb-operator: a MariaDB says nothing of backups; each schedule is a PhysicalBackup beside it.
+//! mariadb-operator. A MariaDB has no backup fields, so each schedule becomes a companion
+//! PhysicalBackup.
 
 use serde_json::{Map, Value, json};
 
@@ -14,11 +15,11 @@ use crate::object::Object;
 
 const GROUP: &str = "k8s.mariadb.com";
 const KIND: &str = "MariaDB";
-/// The field that names a PointInTimeRecovery.
+/// Field that refers to a PointInTimeRecovery.
 const RECOVERY: &str = "pointInTimeRecoveryRef";
-/// The kinds that back a MariaDB up.
+/// Kinds that back up a MariaDB.
 const BACKUPS: [&str; 2] = ["PhysicalBackup", "Backup"];
-/// From this server on logs can be archived.
+/// First server release that supports log archiving.
 const LOGS: Release = Release(10, 8, 0);
 
 pub(super) const DIALECT: Dialect = Dialect {
@@ -47,7 +48,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     lacks,
 };
 
-/// The objects that back this MariaDB up; `None` where they are not known.
+/// Lists the backup objects of this MariaDB. Returns `None` if they are unknown.
 fn backups(around: &dyn Around, namespace: &str, name: &str) -> Option<Vec<Object>> {
     let mut all = Vec::new();
     for kind in BACKUPS {
@@ -61,7 +62,7 @@ fn backups(around: &dyn Around, namespace: &str, name: &str) -> Option<Vec<Objec
     Some(all)
 }
 
-/// Whether a backup comes again. One that is made when somebody asks, or before an experiment, does not.
+/// Whether a backup recurs. One that is taken on demand or before an experiment does not.
 fn is_scheduled(backup: &Object) -> bool {
     backup.spec().get("schedule").get("cron").is_set()
 }
@@ -75,16 +76,22 @@ fn lacks(object: &Object, around: &dyn Around) -> Option<String> {
     let found = backups(around, &it.namespace, &it.name)?;
     let mut scheduled = found.iter().filter(|it| is_scheduled(it));
     let Some(first) = scheduled.next() else {
-        return Some("no PhysicalBackup or Backup with a schedule names it".to_owned());
+        return Some("no scheduled PhysicalBackup or Backup refers to the database".to_owned());
     };
     let none = is_suspended(first) && scheduled.all(is_suspended);
     let first = first.reference();
     none.then(|| format!("{} {} is suspended", first.kind, first.name))
 }
 
-/// Nothing at admission, but for a reference to logs that the defaults name.
+/// Proposes only the `pointInTimeRecoveryRef` from the `overrides`, if any. Nothing else is added
+/// at admission.
 fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let beside = || Left::new(Why::Companions, "its backups are objects of their own");
+    let beside = || {
+        Left::new(
+            Why::Companions,
+            "backups of this database are configured in separate objects",
+        )
+    };
     let reference = case.own_field(RECOVERY).filter(|_| case.one.has_logs());
     let Some(reference) = reference else {
         return Err(beside());
@@ -113,7 +120,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     } else if image.and_then(Release::of_image).is_none_or(|it| it < LOGS) {
         refuse(
             &mut proposal,
-            "spec.image does not tell a release of 10.8 or later",
+            "spec.image does not indicate release 10.8 or later",
         );
     } else if there {
         proposal.add(&["spec", RECOVERY], reference.clone());
@@ -121,25 +128,26 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     } else {
         refuse(
             &mut proposal,
-            &format!("there is no PointInTimeRecovery {name:?}"),
+            &format!("PointInTimeRecovery {name:?} was not found"),
         );
     }
     Ok(proposal)
 }
 
-/// One PhysicalBackup a schedule, unless the user has scheduled backups of their own.
+/// Returns one PhysicalBackup per schedule, unless the user has created scheduled backups of their
+/// own.
 fn companions(case: &Case<'_>) -> Result<Companions, Left> {
     let found = backups(case.around, case.namespace, case.named()?);
     let found = found.ok_or_else(|| {
         Left::new(
             Why::Unknown,
-            "whether it has backups of its own is not known",
+            "cannot determine whether the database already has backups",
         )
     })?;
     let mut scheduled = found.iter().filter(|it| is_scheduled(it));
     if let Some(own) = scheduled.find(|it| !case.is_ours(it)) {
         let message = format!(
-            "{} {} is its own",
+            "the database already has {} {}",
             own.reference().kind,
             own.reference().name
         );
@@ -156,7 +164,7 @@ fn companions(case: &Case<'_>) -> Result<Companions, Left> {
         let object = companion(case, schedule, immediate)?;
         companions.objects.push(object);
     }
-    companions.warn("PhysicalBackup: kept by age, as long as the count of its schedule reaches; this operator does not count");
+    companions.warn("PhysicalBackup: this operator retains by age, not by count, so maxRetention is derived from the keep count of each schedule");
     Ok(companions)
 }
 

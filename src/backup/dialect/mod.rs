@@ -1,4 +1,4 @@
-//! How each operator spells backups: one file an operator, one line each in [`ALL`].
+//! Operator-specific backup configuration. Each operator has one file and one entry in [`ALL`].
 
 mod archive;
 mod case;
@@ -30,7 +30,7 @@ use super::known::Around;
 use super::spec::BackupDefaultsSpec;
 use crate::object::{Field, Object};
 
-/// Every operator whose databases can be given backups.
+/// All operators that support backup injection.
 pub(super) static ALL: &[Dialect] = &[
     pxc::DIALECT,
     ps::DIALECT,
@@ -43,56 +43,57 @@ pub(super) static ALL: &[Dialect] = &[
     mariadb::DIALECT,
 ];
 
-/// How one operator spells backups.
+/// The backup configuration format of one operator.
 #[derive(Clone, Copy)]
 pub(super) struct Dialect {
     /// API group.
     pub(super) group: &'static str,
     /// Kind.
     pub(super) kind: &'static str,
-    /// The versions of its API whose shape is known.
+    /// Supported API versions.
     pub(super) versions: &'static [&'static str],
-    /// How it writes when a backup is made.
+    /// Cron syntax that the operator accepts.
     pub(super) notation: Notation,
-    /// The kinds of databases that make such objects as parts of themselves.
+    /// Database kinds that create objects of this kind as their components.
     pub(super) makers: &'static [&'static str],
-    /// The objects that restore one of its databases in place.
+    /// Objects that restore a database of this kind in place.
     pub(super) restores: Option<Restores>,
-    /// Why a database of it is at rest.
+    /// Returns why a database is inactive, for example paused or a standby.
     pub(super) rests: fn(&Object) -> Option<String>,
-    /// What of the defaults it can never do: the field, and what would be accepted.
+    /// Returns a field of the defaults that the operator can never support, and the accepted
+    /// values.
     pub(super) refuses: fn(&BackupDefaultsSpec) -> Option<(&'static str, &'static str)>,
-    /// What of the defaults needs care.
+    /// Returns a caveat about how the operator handles the defaults.
     pub(super) notes: fn(&BackupDefaultsSpec) -> Option<String>,
-    /// What is added to a database.
+    /// Computes the additions to a database.
     pub(super) propose: fn(&Case<'_>) -> Result<Proposal, Left>,
-    /// The objects that make its backups beside it.
+    /// Computes the companion objects that schedule the backups of a database.
     pub(super) companions: fn(&Case<'_>) -> Result<Companions, Left>,
-    /// What the operator refuses of a `spec` whose fields for backups do not fit each other: some may have
-    /// been added before the others were changed.
+    /// Returns a conflict between the backup fields of a `spec` that the operator would reject.
+    /// Conflicts arise when the user changes some fields after others were injected.
     pub(super) clashes: fn(&Field<'_>) -> Option<String>,
-    /// Why a database has no backups.
+    /// Returns why a database has no backups.
     pub(super) lacks: fn(&Object, &dyn Around) -> Option<String>,
 }
 
-/// The objects that restore a database in place.
+/// A kind of object that restores a database in place.
 #[derive(Clone, Copy)]
 pub(super) struct Restores {
-    /// Their kind, of the same API group.
+    /// Kind, in the same API group as the database.
     pub(super) kind: &'static str,
-    /// The JSON pointer to the name of the database.
+    /// JSON pointer to the name of the database.
     pub(super) database: &'static str,
-    /// Whether one is over.
+    /// Returns whether a restore has finished.
     pub(super) is_over: fn(&Object) -> bool,
 }
 
 impl Dialect {
-    /// The dialect of an object, in whatever version.
+    /// Returns the dialect for the group and kind of `object`, regardless of its version.
     pub(super) fn of(object: &Object) -> Option<&'static Self> {
         ALL.iter().find(|it| object.is(it.group, it.kind))
     }
 
-    /// Whether a text names the kind, alone or with its API group.
+    /// Whether `text` is `Kind` or `Kind.group` for this dialect.
     pub(super) fn is_named(&self, text: &str) -> bool {
         let group = text.strip_prefix(self.kind);
         group.is_some_and(|rest| rest.is_empty() || rest.strip_prefix('.') == Some(self.group))
@@ -113,37 +114,37 @@ impl fmt::Debug for Dialect {
     }
 }
 
-/// Whether the state of a restore is one of the words that end it.
+/// Whether the state of a restore, at `pointer`, is one of `states`.
 fn is_any(restore: &Object, pointer: &str, words: &[&str]) -> bool {
     let state = restore.value().pointer(pointer).and_then(Value::as_str);
     state.is_some_and(|state| words.contains(&state))
 }
 
-/// Nothing of the defaults is beyond the operator.
+/// For operators that support every setting of the defaults.
 fn refuses_nothing(_: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
     None
 }
 
-/// Nothing needs care.
+/// For operators without caveats.
 fn no_notes(_: &BackupDefaultsSpec) -> Option<String> {
     None
 }
 
-/// What is added names nothing beside it.
+/// For operators whose injected fields refer to no other fields.
 fn never_clashes(_: &Field<'_>) -> Option<String> {
     None
 }
 
-/// Its backups are not objects of their own.
+/// For operators that need no companion objects.
 #[expect(
     clippy::unnecessary_wraps,
-    reason = "a row of the table, whose other companions may be impossible"
+    reason = "must match the signature of `Dialect::companions`, which can fail for other operators"
 )]
 fn no_companions(_: &Case<'_>) -> Result<Companions, Left> {
     Ok(Companions::default())
 }
 
-/// `spec.pause` is true.
+/// Returns a reason if `spec.pause` is true.
 fn is_paused(object: &Object) -> Option<String> {
     let paused = object.spec().get("pause").boolean() == Ok(Some(true));
     paused.then(|| "spec.pause is true".to_owned())

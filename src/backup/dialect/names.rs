@@ -1,21 +1,20 @@
-//! What objects are called that make backups: those that we make beside databases, and the CronJobs that operators make of
-//! what is added.
+//! Names of companion objects, and of the CronJobs that operators create for injected schedules.
 
 use crate::backup::cadence::hash;
 use crate::backup::injection::{Left, Why};
 
-/// The longest name of an object beside a database. Its operator adds the time to it, in 15 characters, and writes that into
-/// labels, which take 63.
+/// Maximum length of a companion's name. The operator appends a 15-character timestamp and uses the
+/// result as a label value, which is limited to 63.
 const LONGEST: usize = 48;
-/// The longest name of a CronJob.
+/// Maximum length of a CronJob's name.
 const LONGEST_CRON_JOB: usize = 52;
-/// What stands between the name of a database and that of a schedule.
+/// Separator between the database name and the schedule name.
 const BETWEEN: &str = "-fb-";
-/// How many characters tell a name that is cut from others, with the '-' before them.
+/// Length of the hash that keeps truncated names unique, including the leading '-'.
 const MARK: usize = 9;
 
-/// What the object of a schedule beside a database is called. A database with a long name is named by its beginning and a
-/// hash.
+/// Returns the name of the companion object for a schedule. A long database name is truncated and
+/// followed by a hash.
 pub(super) fn beside(database: &str, schedule: &str) -> String {
     let whole = format!("{database}{BETWEEN}{schedule}");
     if whole.len() <= LONGEST {
@@ -28,7 +27,8 @@ pub(super) fn beside(database: &str, schedule: &str) -> String {
     format!("{cut}-{mark:08x}{BETWEEN}{schedule}")
 }
 
-/// Whether an object of this name is one that is made beside a database. Before names were cut it was always the whole one.
+/// Whether `name` is the name of a companion of `database`. Also accepts the untruncated form,
+/// which was always used before names were truncated.
 #[must_use]
 pub fn is_beside(name: &str, database: &str) -> bool {
     let rest = name.strip_prefix(database);
@@ -37,13 +37,14 @@ pub fn is_beside(name: &str, database: &str) -> bool {
         || parts.any(|(at, part)| beside(database, &name[at + part.len()..]) == name)
 }
 
-/// That a CronJob may be called as the operator would call it. One that may not is never made, and no backup either.
+/// Checks the length of the name that the operator would give a CronJob. If it is too long, the
+/// CronJob is never created and no backups are taken.
 pub(super) fn cron_job(name: &str) -> Result<(), Left> {
     if name.len() <= LONGEST_CRON_JOB {
         return Ok(());
     }
     let message = format!(
-        "CronJob {name}: its operator would call it so, and Kubernetes takes {LONGEST_CRON_JOB} characters; no backups are added"
+        "CronJob {name}: the name that the operator would use exceeds the Kubernetes limit of {LONGEST_CRON_JOB} characters; no backups are added"
     );
     Err(Left::new(Why::Impossible, message))
 }
@@ -68,7 +69,7 @@ mod tests {
             assert!(!is_beside(&name, &other), "{name}");
             assert_ne!(beside(&other, schedule), name);
         }
-        // As it was called before.
+        // The older, untruncated form.
         assert!(is_beside(&format!("{long}-fb-daily"), long));
         assert!(!is_beside("db1-daily", "db1"));
     }

@@ -1,5 +1,5 @@
-//! What the operators of Percona for MySQL and MongoDB spell alike: storages by name, and entries
-//! that name them.
+//! Logic shared by the Percona operators for MySQL and MongoDB, which have named storages and
+//! schedule entries that refer to them.
 
 use serde_json::{Map, Value, json};
 
@@ -8,14 +8,14 @@ use super::release::Release;
 use crate::backup::injection::{Left, Why};
 use crate::object::{Field, Unreadable};
 
-/// The keys that jobs read from the secret of a storage.
+/// Keys that backup jobs read from the storage Secret.
 pub(super) const KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
 
-/// The storage that backups of a section go to.
+/// The storage that backups are written to.
 pub(super) enum Storage<'a> {
-    /// The one that is added.
+    /// The storage that firebreak injects.
     Ours,
-    /// One that the user wrote.
+    /// A storage that the user defined.
     Theirs(&'a str, Field<'a>),
 }
 
@@ -28,7 +28,7 @@ impl Storage<'_> {
     }
 }
 
-/// The user's storage that backups can go to: their only one, or the one called as in the defaults.
+/// Selects a user-defined storage: the one with the name from the defaults, or else the only one.
 pub(super) fn theirs<'a>(
     case: &Case<'_>,
     backup: &Field<'a>,
@@ -45,7 +45,7 @@ pub(super) fn theirs<'a>(
         (None, several) => {
             if !backup.get(list).is_set() {
                 proposal.off(format!(
-                    "{}: not added, because spec.backup.storages has {} storages and none is {ours:?}",
+                    "{}: not added, because spec.backup.storages has {} storages and none is named {ours:?}",
                     backup.get(list).path(),
                     several.len()
                 ));
@@ -55,8 +55,8 @@ pub(super) fn theirs<'a>(
     }
 }
 
-/// Every storage that the entries of a list name, or the logs, is one that the section has; the
-/// operator refuses the database else.
+/// Checks that every storage that `list` or `pitr` refers to is defined. Otherwise the operator
+/// rejects the database.
 pub(super) fn names_known_storages(backup: &Field<'_>, list: &str) -> Result<(), Left> {
     match dangling(backup, list)? {
         Some(problem) => {
@@ -67,7 +67,7 @@ pub(super) fn names_known_storages(backup: &Field<'_>, list: &str) -> Result<(),
     }
 }
 
-/// What names a storage that the section does not have, unless backups are off.
+/// Describes a reference to an undefined storage, unless backups are disabled.
 pub(super) fn unknown_storage(backup: &Field<'_>, list: &str) -> Option<String> {
     let off = backup.get("enabled").boolean() == Ok(Some(false));
     let found = dangling(backup, list).ok().flatten();
@@ -88,33 +88,34 @@ fn dangling(backup: &Field<'_>, list: &str) -> Result<Option<String>, Unreadable
             && storages.iter().all(|(known, _)| *known != name)
         {
             let path = field.path();
-            let problem = format!("{path}: {name:?} is no storage of spec.backup.storages");
+            let problem = format!("{path}: {name:?} is not in spec.backup.storages");
             return Ok(Some(problem));
         }
     }
     Ok(None)
 }
 
-/// Whether the user wrote an empty list: they want no backups, and logs alone restore nothing.
+/// Whether the user set `list` to an empty list. That means they want no backups, and logs alone
+/// cannot restore anything.
 pub(super) fn is_declined(list: &Field<'_>, proposal: &mut Proposal) -> Result<bool, Left> {
     let declined = list.is_set() && list.items()?.is_empty();
     if declined {
         proposal.off(format!(
-            "{} is empty: left as it is, so no backup is ever made",
+            "{} is empty: left unchanged, so no backups are taken",
             list.path()
         ));
     }
     Ok(declined)
 }
 
-/// How backups of an entry go: by `retention` where the schema and the operator of this `crVersion`
-/// heed it, else by `keep`.
+/// Whether both the CRD schema and this `crVersion` support `retention`. If not, entries use
+/// `keep`.
 pub(super) fn retains(case: &Case<'_>, list: &str, since: Release) -> Result<bool, Left> {
     Ok(case.schema.has(&format!("{list}[].retention.count"))
         && case.cr_version_is_at_least(since)?)
 }
 
-/// The one storage with a path of its own in the field `prefix`.
+/// Builds `storages` with a single entry, whose `prefix` is the path of this database.
 pub(super) fn storages(case: &Case<'_>, proposal: &mut Proposal) -> Result<Value, Left> {
     proposal.warnings.extend(case.secret(KEYS)?);
     let storage = &case.one.spec.storage;
@@ -132,7 +133,7 @@ pub(super) fn storages(case: &Case<'_>, proposal: &mut Proposal) -> Result<Value
         {
             s3.insert("insecureSkipTLSVerify".to_owned(), json!(!verify));
         } else {
-            proposal.warn("spec.backup.storages: storage.s3.verifyTls is not said, because this release has no field for it");
+            proposal.warn("spec.backup.storages: storage.s3.verifyTls is ignored, because this release has no field for it");
         }
     }
     entry.insert("s3".to_owned(), Value::Object(s3));
@@ -141,7 +142,8 @@ pub(super) fn storages(case: &Case<'_>, proposal: &mut Proposal) -> Result<Value
     Ok(Value::Object(storages))
 }
 
-/// Adds the fields of the defaults for this kind alone to a section that is filled.
+/// Adds the `overrides` for this kind to an existing section, if anything else is being added to
+/// it.
 pub(super) fn fill_overrides(case: &Case<'_>, proposal: &mut Proposal) {
     if proposal.additions.is_empty() {
         return;
@@ -153,7 +155,7 @@ pub(super) fn fill_overrides(case: &Case<'_>, proposal: &mut Proposal) {
     proposal.warnings.extend(unknown);
 }
 
-/// The whole section as one addition.
+/// Adds the complete section, including `overrides`, as a single addition.
 pub(super) fn add_section(
     case: &Case<'_>,
     mut section: Map<String, Value>,

@@ -1,4 +1,5 @@
-//! Percona Operator for PostgreSQL: `spec.backups`, without which its definition refuses a cluster.
+//! Percona Operator for PostgreSQL. Backups are configured in `spec.backups`, which the CRD
+//! requires.
 
 use serde_json::json;
 
@@ -34,7 +35,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     lacks,
 };
 
-/// A standby reads what another cluster stores, and would look for that in a repository of its own.
+/// A standby reads the backups of another cluster, and would look for them in its own repository.
 fn rests(object: &Object) -> Option<String> {
     let standby = object.spec().get("standby").get("enabled");
     let follows = standby.boolean() == Ok(Some(true));
@@ -54,7 +55,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     let mut proposal = Proposal::default();
     if backups.is_set() {
         if backups.get("enabled").boolean()? == Some(false) {
-            proposal.off("spec.backups.enabled is false: left as it is, so no backup is ever made");
+            proposal.off("spec.backups.enabled is false: left unchanged, so no backups are taken");
         } else {
             pgbackrest::theirs(&backups.get("pgbackrest"), &mut proposal)?;
         }
@@ -64,7 +65,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     if let Some(image) = case.image(None, None) {
         section.insert("image".to_owned(), json!(image));
     } else if case.spec().get("dataSource").is_set() {
-        proposal.warn("spec.backups.pgbackrest.image: not added, and needed beside spec.dataSource unless the operator has one");
+        proposal.warn("spec.backups.pgbackrest.image: not added, but required with spec.dataSource unless the operator has a default");
     }
     pgbackrest::add(case, section, &mut proposal);
     Ok(proposal)

@@ -1,7 +1,8 @@
-//! pgBackRest, as the operators of Crunchy and Percona for PostgreSQL spell it.
+//! pgBackRest configuration, shared by the Crunchy and Percona operators for PostgreSQL.
 //!
-//! It speaks TLS only, takes a host and no URL, and keeps by one count of full backups. Its archive
-//! begins with the database: storage that cannot be reached fills the disk until the primary stops.
+//! pgBackRest requires TLS, takes a host instead of a URL, and retains a single count of full
+//! backups. Archiving starts with the database, so unreachable storage fills the disk until the
+//! primary stops.
 
 use serde_json::{Map, Value, json};
 
@@ -10,7 +11,7 @@ use crate::backup::cadence::by_frequency;
 use crate::backup::injection::{Left, Why};
 use crate::object::Field;
 
-/// The section `pgbackrest` with one repository.
+/// Builds the `pgbackrest` section with one repository.
 pub(super) fn section(
     case: &Case<'_>,
     proposal: &mut Proposal,
@@ -59,7 +60,8 @@ pub(super) fn section(
     Ok(section)
 }
 
-/// Adds the section, with what the overrides say beside it. The operator restarts the database for it.
+/// Adds the section, with the `overrides` as its siblings. This makes the operator restart the
+/// database.
 pub(super) fn add(case: &Case<'_>, section: Map<String, Value>, proposal: &mut Proposal) {
     let (overrides, unknown) = case.overrides(&["spec", "backups"]);
     let mut backups = Map::new();
@@ -70,7 +72,7 @@ pub(super) fn add(case: &Case<'_>, section: Map<String, Value>, proposal: &mut P
     proposal.restarts = true;
 }
 
-/// The host of the storage.
+/// Returns the host of the S3 endpoint.
 fn endpoint(case: &Case<'_>) -> Result<String, Left> {
     let s3 = &case.one.spec.storage.s3;
     let Some(url) = s3.endpoint_url.as_deref() else {
@@ -79,7 +81,7 @@ fn endpoint(case: &Case<'_>) -> Result<String, Left> {
     };
     let host = url.strip_prefix("https://").ok_or_else(|| {
         let message = format!(
-            "storage.s3.endpointUrl {url:?} of {}: pgBackRest speaks TLS only; no backups are added",
+            "storage.s3.endpointUrl {url:?} of {}: pgBackRest requires TLS; no backups are added",
             case.one
         );
         Left::new(Why::Storage, message)
@@ -87,8 +89,9 @@ fn endpoint(case: &Case<'_>) -> Result<String, Left> {
     Ok(host.trim_end_matches('/').to_owned())
 }
 
-/// The most frequent schedule makes incremental backups, the next full ones, which are counted. A
-/// single one makes full ones.
+/// Returns the repository's schedules and the number of full backups to keep. The most frequent
+/// schedule takes incremental backups, and the next one takes full backups. A single schedule takes
+/// full backups.
 fn schedules(case: &Case<'_>, proposal: &mut Proposal) -> Result<(Value, u32), Left> {
     let sorted = by_frequency(&case.one.spec.schedules);
     let cron = |index: usize| sorted.get(index).map(|it| case.cron(it)).transpose();
@@ -104,17 +107,17 @@ fn schedules(case: &Case<'_>, proposal: &mut Proposal) -> Result<(Value, u32), L
         let more = if named.is_empty() {
             String::new()
         } else {
-            format!("; {} cannot be said", named.join(" and "))
+            format!("; {} cannot be configured", named.join(" and "))
         };
         proposal.warn(format!(
-            "repo1: keeps {} full backups of {}, and what {} adds to them{more}",
+            "repo1: keeps {} full backups of schedule {} and their incremental backups of schedule {}{more}",
             full.keep, full.name, sorted[0].name
         ));
     }
     Ok((schedules, full.keep))
 }
 
-/// That the database does not begin from the place to which it would write.
+/// Checks that the database is not initialized from the location that it would write to.
 fn is_elsewhere(case: &Case<'_>, path: &str) -> Result<(), Left> {
     let source = case.spec().get("dataSource");
     let repositories = source.get("pgbackrest").get("global").entries()?;
@@ -129,23 +132,24 @@ fn is_elsewhere(case: &Case<'_>, path: &str) -> Result<(), Left> {
     let same_cluster =
         cluster.get("clusterName").text()? == Some(case.name) && namespace == case.namespace;
     if same_path || same_cluster {
-        let message = "spec.dataSource: it begins from the place where its backups would go; no backups are added";
+        let message = "spec.dataSource: the cluster is initialized from the location that its backups would be written to; no backups are added";
         return Err(Left::new(Why::SamePlace, message));
     }
     Ok(())
 }
 
-/// What is said of a section that the user wrote: nothing is added within a list of theirs.
+/// Warns about a user-defined section that takes no backups. Nothing is ever added inside a user's
+/// list.
 pub(super) fn theirs(pgbackrest: &Field<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     let repos = pgbackrest.get("repos").items()?;
     if repos.is_empty() {
         proposal.off(format!(
-            "{}: has no repository and is left as it is",
+            "{}: has no repository and is left unchanged",
             pgbackrest.path()
         ));
     } else if !repos.iter().any(is_scheduled) {
         proposal.off(format!(
-            "{}.repos: none has schedules; they are left as they are, so no backup is ever made again",
+            "{}.repos: no repository has schedules; left unchanged, so no further backups are taken",
             pgbackrest.path()
         ));
     }
@@ -157,7 +161,7 @@ fn is_scheduled(repo: &Field<'_>) -> bool {
     schedules.iter().any(|(_, schedule)| schedule.is_set())
 }
 
-/// Why a section makes no backups.
+/// Returns why a `backups` section takes no backups.
 pub(super) fn lacks(backups: &Field<'_>) -> Option<String> {
     let repos = backups
         .get("pgbackrest")
@@ -168,5 +172,5 @@ pub(super) fn lacks(backups: &Field<'_>) -> Option<String> {
         return Some("spec.backups.pgbackrest.repos has no entry".to_owned());
     }
     let none = !repos.iter().any(is_scheduled);
-    none.then(|| "spec.backups.pgbackrest.repos: none has schedules".to_owned())
+    none.then(|| "spec.backups.pgbackrest.repos: no repository has schedules".to_owned())
 }

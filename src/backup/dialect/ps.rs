@@ -1,4 +1,5 @@
-//! Percona Server for MySQL: `spec.backup`, turned on by `enabled`, which restarts a running cluster.
+//! Percona Server for MySQL. Backups are configured in `spec.backup` and turned on by `enabled`,
+//! which restarts a running cluster.
 
 use serde_json::{Map, Value, json};
 
@@ -55,7 +56,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     backup.entries()?;
     let mut proposal = Proposal::default();
     if backup.get("enabled").boolean()? == Some(false) {
-        proposal.off("spec.backup.enabled is false: left as it is, so no backup is ever made");
+        proposal.off("spec.backup.enabled is false: left unchanged, so no backups are taken");
         return Ok(proposal);
     }
     names_known_storages(&backup, "schedule")?;
@@ -79,7 +80,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
         Some(Storage::Ours)
     };
     if proposal.restarts && storage.is_none() && !backup.get("schedule").is_set() {
-        // Nothing is scheduled, and a running cluster would be restarted for that.
+        // Enabling backups would restart a running cluster without scheduling any.
         return Ok(proposal);
     }
     if backup.is_set() {
@@ -101,8 +102,8 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     }
     if case.one.has_logs() && !proposal.additions.is_empty() && !backup.get("pitr").is_set() {
         proposal.warn(
-            "spec.backup.pitr: not added, because storing binlogs is a preview of this operator; \
-             no instant between backups can be restored",
+            "spec.backup.pitr: not added, because binlog archiving is a preview feature of this \
+             operator; point-in-time recovery is not possible",
         );
     }
     Ok(proposal)
@@ -113,7 +114,7 @@ fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
     let found = case.image(server, server.and_then(Release::of_image));
     found.ok_or_else(|| {
         let message = format!(
-            "spec.mysql.image {:?}: {} has no image for its backups (images.{KIND}); no backups are added",
+            "spec.mysql.image {:?}: {} has no matching backup image (images.{KIND}); no backups are added",
             server.unwrap_or_default(),
             case.one
         );
@@ -124,7 +125,7 @@ fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
 fn schedule(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Value, Left> {
     if case.one.spec.storage.delete_data == Some(false) {
         proposal
-            .warn("spec.backup.schedule: keep deletes the data too; this operator cannot leave it");
+            .warn("spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
     let entry = |it: &ScheduleSpec| -> Result<Value, Left> {
         Ok(json!({

@@ -1,7 +1,8 @@
-//! Percona Server for MongoDB: `spec.backup`, of which `enabled` and `image` are required.
+//! Percona Server for MongoDB. Backups are configured in `spec.backup`, which requires `enabled`
+//! and `image`.
 //!
-//! There is only ever one storage of ours, and none beside the user's: a second one without a `main`
-//! stops the cluster, or its point-in-time recovery, depending on the release.
+//! At most one storage is injected, and none if the user has defined any. A second storage without
+//! a `main` stops the cluster or its point-in-time recovery, depending on the release.
 
 use serde_json::{Map, Value, json};
 
@@ -19,7 +20,7 @@ use crate::backup::spec::ScheduleSpec;
 use crate::object::{Field, Object};
 
 const KIND: &str = "PerconaServerMongoDB";
-/// From this `crVersion` on the operator heeds `retention`.
+/// First `crVersion` for which the operator honors `retention`.
 const RETENTION: Release = Release(1, 21, 0);
 
 pub(super) const DIALECT: Dialect = Dialect {
@@ -55,12 +56,13 @@ fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
         task.get("enabled").boolean() == Ok(Some(true)) && task.get("schedule").is_set()
     };
     let none = !tasks.iter().any(is_on);
-    none.then(|| "spec.backup.tasks has no entry that is enabled".to_owned())
+    none.then(|| "spec.backup.tasks has no enabled entry".to_owned())
 }
 
-/// An unmanaged cluster follows one of elsewhere. Its operator refuses all of it where it has backups.
+/// An unmanaged cluster replicates a cluster elsewhere. The operator rejects it entirely if it has
+/// backups.
 fn rests(object: &Object) -> Option<String> {
-    let why = "spec.unmanaged is true, and its operator refuses backups of such a cluster";
+    let why = "spec.unmanaged is true, and the operator rejects backups for unmanaged clusters";
     is_paused(object).or_else(|| is_unmanaged(&object.spec()).then(|| why.to_owned()))
 }
 
@@ -71,7 +73,10 @@ fn is_unmanaged(spec: &Field<'_>) -> bool {
 fn clashes(spec: &Field<'_>) -> Option<String> {
     let enabled = spec.get("backup").get("enabled");
     if is_unmanaged(spec) && enabled.boolean() == Ok(Some(true)) {
-        return Some(format!("{}: true beside spec.unmanaged", enabled.path()));
+        return Some(format!(
+            "{}: true together with spec.unmanaged",
+            enabled.path()
+        ));
     }
     let storages = spec.get("backup").get("storages");
     let found = storages.entries().unwrap_or_default();
@@ -79,7 +84,7 @@ fn clashes(spec: &Field<'_>) -> Option<String> {
     if found.len() > 1 && mains != 1 {
         let (path, several) = (storages.path(), found.len());
         return Some(format!(
-            "{path}: {several} of them, and not one that is main"
+            "{path}: {several} storages without exactly one main storage"
         ));
     }
     unknown_storage(&spec.get("backup"), "tasks")
@@ -114,14 +119,11 @@ fn filled(case: &Case<'_>, backup: &Field<'_>, proposal: &mut Proposal) -> Resul
     for required in ["enabled", "image"] {
         backup.entries()?;
         if !backup.get(required).is_set() {
-            return Err(incomplete(
-                &backup.get(required),
-                "the definition requires it",
-            ));
+            return Err(incomplete(&backup.get(required), "required by the CRD"));
         }
     }
     if backup.get("enabled").boolean()? != Some(true) {
-        proposal.off("spec.backup.enabled is false: left as it is, so no backup is ever made");
+        proposal.off("spec.backup.enabled is false: left unchanged, so no backups are taken");
         return Ok(());
     }
     names_known_storages(backup, "tasks")?;
@@ -145,7 +147,7 @@ fn filled(case: &Case<'_>, backup: &Field<'_>, proposal: &mut Proposal) -> Resul
     }
     let pitr = backup.get("pitr");
     if case.one.has_logs() && pitr.is_set() && pitr.get("enabled").boolean()? != Some(true) {
-        proposal.off("spec.backup.pitr is not enabled: left as it is, so no instant between backups can be restored");
+        proposal.off("spec.backup.pitr is not enabled: left unchanged, so point-in-time recovery is not possible");
     } else if case.one.has_logs() && !pitr.is_set() && storage.is_some() {
         let logs = logs(case, proposal);
         proposal.add(&["spec", "backup", "pitr"], logs);
@@ -154,7 +156,7 @@ fn filled(case: &Case<'_>, backup: &Field<'_>, proposal: &mut Proposal) -> Resul
     Ok(())
 }
 
-/// The storage that the user made the main one, or their only one.
+/// Returns the user's main storage, or else their only storage.
 fn main<'a>(backup: &Field<'a>, proposal: &mut Proposal) -> Result<Option<Storage<'a>>, Left> {
     let found = backup.get("storages").entries()?;
     let mains: Vec<_> = found.iter().filter(|(_, it)| is_main(it)).collect();
@@ -164,7 +166,7 @@ fn main<'a>(backup: &Field<'a>, proposal: &mut Proposal) -> Result<Option<Storag
         }
         (_, several) => {
             proposal.off(format!(
-                "spec.backup: not added to, because spec.backup.storages has {} storages and not one that is main",
+                "spec.backup: not extended, because spec.backup.storages has {} storages without exactly one main storage",
                 several.len()
             ));
             Ok(None)
@@ -172,13 +174,13 @@ fn main<'a>(backup: &Field<'a>, proposal: &mut Proposal) -> Result<Option<Storag
     }
 }
 
-/// The image of the backup agent, which must fit the operator, as `crVersion` tells it.
+/// Returns the image of the backup agent, which must match the operator release in `crVersion`.
 fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
     let version = case.spec().get("crVersion").text()?;
     let found = case.image(None, version.and_then(Release::read));
     found.ok_or_else(|| {
         let message = format!(
-            "spec.crVersion {:?}: {} has no image for backups of this release (images.{KIND}); no backups are added",
+            "spec.crVersion {:?}: {} has no backup image for this release (images.{KIND}); no backups are added",
             version.unwrap_or_default(),
             case.one
         );
@@ -189,13 +191,12 @@ fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
 fn tasks(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Value, Left> {
     let retains = retains(case, "spec.backup.tasks", RETENTION)?;
     if !retains {
-        proposal.warn(
-            "spec.backup.tasks: keep in place of retention, which this release does not heed",
-        );
+        proposal
+            .warn("spec.backup.tasks: using keep, because this release does not support retention");
     }
     if !retains && case.one.spec.storage.delete_data == Some(false) {
         proposal
-            .warn("spec.backup.tasks: keep deletes the data too; this operator cannot leave it");
+            .warn("spec.backup.tasks: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
     let task = |it: &ScheduleSpec| -> Result<Value, Left> {
         let mut task = json!({
@@ -213,7 +214,8 @@ fn tasks(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Valu
     tasks.map(Value::Array)
 }
 
-/// The oplog, which goes to the main storage; its span is counted in minutes.
+/// Builds the `pitr` section. The oplog is written to the main storage, at an interval of whole
+/// minutes.
 fn logs(case: &Case<'_>, proposal: &mut Proposal) -> Value {
     let mut pitr = json!({"enabled": true});
     if let Some(seconds) = case.log_interval() {
@@ -221,7 +223,7 @@ fn logs(case: &Case<'_>, proposal: &mut Proposal) -> Value {
         pitr["oplogSpanMin"] = json!(minutes);
         if seconds % 60 != 0 {
             proposal.warn(format!(
-                "spec.backup.pitr.oplogSpanMin: {minutes}, because this operator counts in minutes; pointInTime.interval is {seconds}s"
+                "spec.backup.pitr.oplogSpanMin: rounded up to {minutes}, because this operator counts in minutes; pointInTime.interval is {seconds}s"
             ));
         }
     }

@@ -1,4 +1,4 @@
-//! Percona XtraDB Cluster: `spec.backup`, whose presence alone turns backups on.
+//! Percona XtraDB Cluster. The presence of `spec.backup` alone turns backups on.
 
 use serde_json::{Map, Value, json};
 
@@ -17,12 +17,12 @@ use crate::object::{Field, Object};
 
 const GROUP: &str = "pxc.percona.com";
 const KIND: &str = "PerconaXtraDBCluster";
-/// What is said of an image that nobody wrote.
+/// Warning for an injected backup image.
 const IMAGE_ADDED: &str =
-    "spec.backup.image: added, because the operator refuses a cluster without it";
-/// From this on the operator heeds all of `retention`.
+    "spec.backup.image: added, because the operator rejects a cluster without it";
+/// First `crVersion` for which the operator honors all of `retention`.
 const RETENTION: Release = Release(1, 18, 0);
-/// From this server on binlogs can be collected.
+/// First server release that supports binlog collection.
 const LOGS: Release = Release(8, 0, 21);
 
 pub(super) const DIALECT: Dialect = Dialect {
@@ -48,8 +48,8 @@ pub(super) const DIALECT: Dialect = Dialect {
 fn notes(spec: &BackupDefaultsSpec) -> Option<String> {
     let logs = spec.point_in_time.as_ref().is_some_and(|it| it.enabled);
     let deletes = spec.storage.delete_data.unwrap_or(true);
-    let note = "the operator's documentation calls pointInTime incompatible with counts that delete data: \
-        storage.deleteData: false and a lifecycle of the bucket are its way";
+    let note = "according to the operator's documentation, pointInTime is incompatible with retention \
+     counts that delete data: set storage.deleteData: false and use a bucket lifecycle rule";
     (logs && deletes).then(|| note.to_owned())
 }
 
@@ -67,7 +67,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     if !case.schema.has("spec.backup.schedule[].storageName") {
         let version = &case.object.reference().version;
         let message = format!(
-            "spec.backup: the schema of version {version} does not name it; no backups are added"
+            "spec.backup: not in the CRD schema of version {version}; no backups are added"
         );
         return Err(Left::new(Why::Unknown, message));
     }
@@ -79,7 +79,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     }
 }
 
-/// The whole section.
+/// Proposes a complete `spec.backup` section.
 fn whole(case: &Case<'_>) -> Result<Proposal, Left> {
     let mut proposal = Proposal::default();
     let storage = &case.one.spec.storage.name;
@@ -98,7 +98,7 @@ fn whole(case: &Case<'_>) -> Result<Proposal, Left> {
     Ok(proposal)
 }
 
-/// What is missing in a section that is there.
+/// Proposes the fields that an existing section lacks.
 fn filled(case: &Case<'_>, backup: &Field<'_>) -> Result<Proposal, Left> {
     backup.entries()?;
     names_known_storages(backup, "schedule")?;
@@ -144,10 +144,10 @@ fn fill_logs(
     }
     if field.is_set() {
         if field.get("enabled").boolean()? != Some(true) {
-            proposal.off("spec.backup.pitr is not enabled: left as it is, so no instant between backups can be restored");
+            proposal.off("spec.backup.pitr is not enabled: left unchanged, so point-in-time recovery is not possible");
         } else if let Some(other) = sharer(case, backup)? {
             proposal.warn(format!(
-                "spec.backup.pitr: {other} uses a bucket of this name too, and binlogs bear no name of a cluster: give each a path of its own, or neither can be restored to an instant"
+                "spec.backup.pitr: {other} uses the same bucket name, and binlogs carry no cluster name: give each cluster its own path, or point-in-time recovery fails for both"
             ));
         }
         return Ok(());
@@ -169,20 +169,22 @@ fn fill_logs(
     Ok(())
 }
 
-/// That no other cluster writes where this storage is: binlogs are stored without a cluster's name.
+/// Checks that no other cluster writes to this storage, because binlogs are stored without a
+/// cluster name.
 fn unshared(case: &Case<'_>, storage: &Field<'_>) -> Result<(), String> {
     let kind = storage.get("type").text().ok().flatten();
     if !matches!(kind, Some("s3" | "azure")) {
         return Err(format!("{} is neither s3 nor azure", storage.path()));
     }
-    let own = bucket(storage).ok_or_else(|| format!("{} names no bucket", storage.path()))?;
+    let own = bucket(storage).ok_or_else(|| format!("{} specifies no bucket", storage.path()))?;
     match neighbour(case, &own)? {
-        Some(other) => Err(format!("{other} uses its bucket too")),
+        Some(other) => Err(format!("{other} uses the same bucket")),
         None => Ok(()),
     }
 }
 
-/// Another cluster that writes where the logs go that somebody turned on, as after a manifest was copied.
+/// Finds another cluster that writes to the bucket of the user's `pitr` storage, as happens when a
+/// manifest is copied.
 fn sharer(case: &Case<'_>, backup: &Field<'_>) -> Result<Option<String>, Left> {
     let name = backup.get("pitr").get("storageName").text()?;
     let storage = backup.get("storages").get(name.unwrap_or_default());
@@ -190,10 +192,10 @@ fn sharer(case: &Case<'_>, backup: &Field<'_>) -> Result<Option<String>, Left> {
     Ok(found.and_then(Result::ok).flatten())
 }
 
-/// Another cluster that stores something in a bucket.
+/// Finds another cluster that has a storage in `bucket_name`.
 fn neighbour(case: &Case<'_>, own: &str) -> Result<Option<String>, String> {
     let others = case.around.objects(GROUP, KIND, "");
-    let others = others.ok_or("whether another cluster uses its bucket is not known")?;
+    let others = others.ok_or("it is unknown whether another cluster uses the same bucket")?;
     let uses = |other: &&Object| {
         let it = other.reference();
         let storages = other.spec().get("backup").get("storages");
@@ -207,7 +209,7 @@ fn neighbour(case: &Case<'_>, own: &str) -> Result<Option<String>, String> {
     Ok(found.map(|other| other.reference().to_string()))
 }
 
-/// Where a storage is, as far as two can be told apart.
+/// Returns the bucket or container of a storage, which is used to compare storage locations.
 fn bucket(storage: &Field<'_>) -> Option<String> {
     let at = [("s3", "bucket"), ("azure", "container")];
     let mut found = at
@@ -218,13 +220,13 @@ fn bucket(storage: &Field<'_>) -> Option<String> {
         .map(|bucket| bucket.trim_matches('/').to_owned())
 }
 
-/// The image that makes backups of this server: its major release must be that of the server.
+/// Returns the backup image for this server. Its major release must match that of the server.
 fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
     let server = case.spec().get("pxc").get("image").text()?;
     let found = case.image(server, server.and_then(Release::of_image));
     found.ok_or_else(|| {
         let message = format!(
-            "spec.pxc.image {:?}: {} has no image for its backups (images.{KIND}); no backups are added",
+            "spec.pxc.image {:?}: {} has no matching backup image (images.{KIND}); no backups are added",
             server.unwrap_or_default(),
             case.one
         );
@@ -232,7 +234,7 @@ fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
     })
 }
 
-/// The storage of backups, and one of its own for binlogs.
+/// Builds `storages`: one for backups and, if `with_pitr` is set, a separate one for binlogs.
 fn storages(case: &Case<'_>, logs: bool, proposal: &mut Proposal) -> Result<Value, Left> {
     proposal.warnings.extend(case.secret(KEYS)?);
     let place = case.place()?;
@@ -264,18 +266,18 @@ fn binlogs(case: &Case<'_>) -> String {
 fn schedule(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Value, Left> {
     let retains = retains(case, "spec.backup.schedule", RETENTION)?;
     if !retains && !case.schema.has("spec.backup.schedule[].keep") {
-        let message = "spec.backup.schedule: the schema names neither retention nor keep, so that backups would \
-            never go; no backups are added";
+        let message = "spec.backup.schedule: the CRD schema has neither retention nor keep, so backups would \
+         never be deleted; no backups are added";
         return Err(Left::new(Why::Impossible, message));
     }
     if !retains {
         proposal.warn(
-            "spec.backup.schedule: keep in place of retention, which this release does not heed",
+            "spec.backup.schedule: using keep, because this release does not support retention",
         );
     }
     if !retains && case.one.spec.storage.delete_data == Some(false) {
         proposal
-            .warn("spec.backup.schedule: keep deletes the data too; this operator cannot leave it");
+            .warn("spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
     let entry = |schedule| entry(case, schedule, storage, retains);
     let entries: Result<Vec<Value>, Left> = case.one.spec.schedules.iter().map(entry).collect();
@@ -300,7 +302,7 @@ fn entry(
     Ok(Value::Object(entry))
 }
 
-/// Binlogs into their own storage, where they are wanted.
+/// Builds `pitr` for the injected binlog storage, if the defaults enable point-in-time recovery.
 fn own_logs(case: &Case<'_>, proposal: &mut Proposal) -> Option<Value> {
     if !case.one.has_logs() {
         return None;
@@ -312,7 +314,7 @@ fn logs(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Option<Value
     let server = case.spec().get("pxc").get("image").text().ok().flatten();
     let release = server.and_then(Release::of_image);
     if release.is_none_or(|release| release < LOGS) {
-        proposal.off("spec.backup.pitr: not added, because spec.pxc.image does not tell a release of 8.0.21 or later");
+        proposal.off("spec.backup.pitr: not added, because spec.pxc.image does not indicate release 8.0.21 or later");
         return None;
     }
     let mut pitr = Map::new();

@@ -1,11 +1,12 @@
-//! Releases of servers and operators, as tags of images and fields of objects tell them.
+//! Releases of servers and operators, parsed from image tags and object fields.
 
-/// The leading numbers of a release, such as 8.4.7 of `8.4.7-7.1`.
+/// The leading numbers of a release, such as 8.4.7 in `8.4.7-7.1`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Release(pub(super) u32, pub(super) u32, pub(super) u32);
 
 impl Release {
-    /// Reads `1.19.0`, `8.4.7-7.1`, `v1.18` or `18`; `None` where no number leads.
+    /// Parses `1.19.0`, `8.4.7-7.1`, `v1.18` or `18`. Returns `None` if `text` does not start with
+    /// a number.
     pub(super) fn read(text: &str) -> Option<Self> {
         let text = text.strip_prefix('v').unwrap_or(text);
         let end = text
@@ -17,8 +18,8 @@ impl Release {
         Some(Self(first, next(), next()))
     }
 
-    /// The release that the tag of an image tells; `None` where it has a digest, or a tag that is no
-    /// release.
+    /// Parses the release from an image tag. Returns `None` if the image has a digest or the tag is
+    /// not a release.
     pub(super) fn of_image(image: &str) -> Option<Self> {
         if image.contains('@') {
             return None;
@@ -28,7 +29,7 @@ impl Release {
         tag.contains('.').then(|| Self::read(tag)).flatten()
     }
 
-    /// The first two numbers, as defaults name a release.
+    /// Returns `major.minor`, the form in which BackupDefaults name a release.
     pub(super) fn series(self) -> String {
         format!("{}.{}", self.0, self.1)
     }

@@ -1,5 +1,5 @@
-//! Zalando postgresql: logical backups, switched on by a boolean. Physical ones are the operator's
-//! own affair, and nothing of a cluster tells of them.
+//! Zalando postgresql. A boolean enables logical backups. Physical backups are configured in the
+//! operator, and the cluster object does not show them.
 
 use serde_json::json;
 
@@ -35,7 +35,8 @@ pub(super) const DIALECT: Dialect = Dialect {
 
 fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
     let enabled = object.spec().get(ENABLE).boolean() == Ok(Some(true));
-    (!enabled).then(|| format!("spec.{ENABLE} is not true, and nothing tells of physical backups"))
+    (!enabled)
+        .then(|| format!("spec.{ENABLE} is not true, and there is no evidence of physical backups"))
 }
 
 fn rests(object: &Object) -> Option<String> {
@@ -46,7 +47,7 @@ fn rests(object: &Object) -> Option<String> {
     let begins = ["standby", "clone"]
         .into_iter()
         .find(|key| spec.get(key).is_set());
-    begins.map(|key| format!("spec.{key} is set, so it is no primary of its own"))
+    begins.map(|key| format!("spec.{key} is set, so the cluster is not an independent primary"))
 }
 
 fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
@@ -56,21 +57,21 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     if enabled.is_set() {
         if enabled.boolean()? != Some(true) {
             proposal.off(format!(
-                "spec.{ENABLE} is false: left as it is, so no dump is ever made"
+                "spec.{ENABLE} is false: left unchanged, so no dumps are taken"
             ));
         }
         return Ok(proposal);
     }
     if spec.get("logicalBackupSchedule").is_set() {
         proposal.off(format!(
-            "spec.logicalBackupSchedule is set without {ENABLE}: left as it is"
+            "spec.logicalBackupSchedule is set without {ENABLE}: left unchanged"
         ));
         return Ok(proposal);
     }
     if case.own_field(ENABLE) != Some(&json!(true)) {
         let message = format!(
-            "spec.{ENABLE}: {} does not say that the operator has a bucket (overrides.{KIND}.{ENABLE}: true); \
-             no backups are added",
+            "spec.{ENABLE}: {} does not declare that the operator has a bucket \
+             (overrides.{KIND}.{ENABLE}: true); no backups are added",
             case.one
         );
         return Err(Left::new(Why::Storage, message));
@@ -91,18 +92,18 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
             );
         }
         _ => proposal.warn(
-            "spec.logicalBackupRetention: not known to this definition; the operator's own counts",
+            "spec.logicalBackupRetention: not in the CRD schema; the operator's own retention applies",
         ),
     }
     if sorted.len() > 1 {
         proposal.warn(format!(
-            "spec.logicalBackupSchedule: takes one schedule; only {} is added",
+            "spec.logicalBackupSchedule: accepts a single schedule; only {} is added",
             first.name
         ));
     }
     if case.one.has_logs() {
         proposal.warn(
-            "dumps are no point-in-time recovery; that is switched on for the whole operator",
+            "dumps do not provide point-in-time recovery, which can only be enabled operator-wide",
         );
     }
     Ok(proposal)
