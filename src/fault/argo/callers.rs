@@ -1,4 +1,4 @@
-//! What runs later from a template: the CronWorkflows that refer to it.
+//! Finds the CronWorkflows that reference a template and will run it later.
 
 use super::carrier::{error_inside, move_inside, note_inside};
 use super::unfold::unfold;
@@ -6,8 +6,10 @@ use super::{GROUP, read_within};
 use crate::fault::{Experiment, Recurrence, Surroundings, Unreadable};
 use crate::object::Object;
 
-/// Adds what the callers of a template do once it says this; whether there are any. Each run of
-/// them is judged again, but with nobody there who could mend the template.
+/// Adds the faults that the callers of a template would have with this version of it. Returns true
+/// if there is a caller.
+///
+/// Each run is judged again, but by then no user is present who could fix the template.
 pub(super) fn add(
     template: &Object,
     surroundings: &Surroundings,
@@ -24,7 +26,7 @@ pub(super) fn add(
             continue;
         };
         if !std::mem::replace(&mut called, true) {
-            // What the template does by itself is what its callers make of it.
+            // The callers' faults replace those of the template alone.
             experiment.faults.clear();
         }
         experiment.declared |= caller.declared;
@@ -48,7 +50,7 @@ pub(super) fn add(
     Ok(called)
 }
 
-/// Whether a CronWorkflow runs something of a template.
+/// Returns true if a CronWorkflow references the template.
 fn calls(cron: &Object, template: &Object, surroundings: &Surroundings) -> bool {
     let (cron_at, template_at) = (cron.reference(), template.reference());
     let cluster = template_at.kind == "ClusterWorkflowTemplate";

@@ -1,4 +1,4 @@
-//! Who calls which template, with what, and in how many copies.
+//! Template calls: the callee, its arguments and the number of copies.
 
 use std::fmt;
 
@@ -7,24 +7,24 @@ use serde_json::Value;
 use super::scope::{Room, Scope};
 use crate::fault::Overlap;
 
-/// The most items that are told apart. Of more, only their number counts.
+/// Maximum number of loop items that are expanded individually. Longer lists are only counted.
 const MOST_ITEMS: usize = 64;
 
-/// The most calls of one template that are looked at.
+/// Maximum number of calls that are followed from one template.
 const MOST_CALLS: usize = 4_000;
 
 /// A call of a template.
 pub(super) struct Call {
-    /// Where it stands, and for which item.
+    /// Path of the call, including the loop item.
     pub(super) site: String,
     pub(super) callee: Callee,
-    /// What it hands on.
+    /// Arguments passed to the callee.
     pub(super) arguments: Value,
     pub(super) copies: Overlap,
 }
 
 impl Call {
-    /// The call with which a workflow begins.
+    /// Creates the workflow's call of its entrypoint.
     pub(super) fn of_workflow(arguments: Value) -> Self {
         Self {
             site: String::new(),
@@ -35,20 +35,20 @@ impl Call {
     }
 }
 
-/// What is called.
+/// Target of a call.
 pub(super) enum Callee {
     /// A template of the same spec.
     Near(String),
-    /// A template of another object.
+    /// A template of another object, named by `templateRef`.
     Far(Reference),
-    /// A template that stands in the call, and what is known there.
+    /// An inline template, with the scope of the calling step.
     Inline(Value, Scope),
 }
 
-/// How another object is named.
+/// Reference to a WorkflowTemplate or ClusterWorkflowTemplate.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Reference {
-    /// ClusterWorkflowTemplate, not WorkflowTemplate.
+    /// True for a ClusterWorkflowTemplate.
     pub(super) cluster: bool,
     pub(super) name: String,
     pub(super) template: String,
@@ -65,7 +65,7 @@ impl Reference {
         })
     }
 
-    /// The kind of the object.
+    /// Returns the kind of the referenced object.
     pub(super) fn kind(&self) -> &'static str {
         if self.cluster {
             "ClusterWorkflowTemplate"
@@ -81,7 +81,7 @@ impl fmt::Display for Reference {
     }
 }
 
-/// The calls that a template makes: steps, tasks, and their hooks.
+/// Returns the calls in a template's steps, DAG tasks and their hooks.
 pub(super) fn of_template(
     template: &Value,
     path: &str,
@@ -101,7 +101,7 @@ pub(super) fn of_template(
     finder.calls
 }
 
-/// The calls that a workflow makes besides its entrypoint: hooks, and what runs in the end.
+/// Returns the calls of a workflow other than its entrypoint: lifecycle hooks and the exit handler.
 pub(super) fn of_spec(spec: &Value, path: &str, scope: &Scope, room: &mut Room) -> Vec<Call> {
     let mut finder = Finder::new(room);
     finder.hooks(spec, path, &Copy::single(scope.clone()));
@@ -128,7 +128,7 @@ fn steps<'a>(template: &'a Value, path: &str) -> Vec<(String, &'a Value)> {
     found
 }
 
-/// Finds calls in steps.
+/// Collects the calls in steps.
 struct Finder<'r> {
     calls: Vec<Call>,
     room: &'r mut Room,
@@ -149,7 +149,7 @@ impl<'r> Finder<'r> {
         self.hooks(step, site, copy);
     }
 
-    /// The calls of what runs at certain moments, and at the end.
+    /// Adds the calls of lifecycle hooks and of `onExit`.
     fn hooks(&mut self, holder: &Value, site: &str, copy: &Copy) {
         let hooks = holder.get("hooks").and_then(Value::as_object);
         for (name, hook) in hooks.into_iter().flatten() {
@@ -161,7 +161,7 @@ impl<'r> Finder<'r> {
         }
     }
 
-    /// A call by name.
+    /// Adds the calls by `template` and `templateRef`.
     fn direct(&mut self, holder: &Value, site: &str, copy: &Copy) {
         let near = holder.get("template").and_then(Value::as_str);
         if let Some(name) = near.filter(|name| !name.is_empty()) {
@@ -177,7 +177,8 @@ impl<'r> Finder<'r> {
 
     fn call(&mut self, callee: Callee, holder: &Value, (site, copy): (&str, &Copy)) {
         if self.calls.len() >= MOST_CALLS {
-            // More than anybody follows, which is found out where the room is asked for.
+            // Too many calls. Exhausting the budget makes the caller report the workflow as too
+            // large.
             self.room.0 = 0;
             return;
         }
@@ -191,7 +192,7 @@ impl<'r> Finder<'r> {
     }
 }
 
-/// Copies of a step that are alike.
+/// A group of identical iterations of a step.
 struct Copy {
     suffix: String,
     scope: Scope,
@@ -212,8 +213,8 @@ impl Copy {
     }
 }
 
-/// The copies in which a step runs. Its parallelism does not bound them: a step may end before the
-/// chaos it applies does.
+/// Returns the iterations of a step. `parallelism` does not bound them, because a step may end
+/// before the chaos it applies does.
 fn copies(step: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
     let set = |key: &str| step.get(key).filter(|value| !value.is_null());
     if let Some(items) = set("withItems") {
@@ -252,7 +253,7 @@ fn each(key: &str, items: Option<&Vec<Value>>, scope: &Scope, room: &mut Room) -
     items.iter().enumerate().map(copy).collect()
 }
 
-/// The copies of `count`, or from `start` to `end`.
+/// Returns the iterations of `withSequence`: `count` of them, or from `start` to `end`.
 fn counted(sequence: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
     let number = |key: &str| -> Option<Option<i64>> {
         match sequence.get(key).filter(|value| !value.is_null()) {
@@ -265,7 +266,7 @@ fn counted(sequence: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
         let (start, end, count) = (number("start")?, number("end")?, number("count")?);
         let start = start.unwrap_or(0);
         let last = |count: i64| match count {
-            // None count as one.
+            // A count of zero is treated as one.
             0 => start,
             _ => start.saturating_add(count).saturating_sub(1),
         };
@@ -292,7 +293,7 @@ mod tests {
 
     use super::*;
 
-    /// Asserts in how many copies a step runs, and for how many each of them stands.
+    /// Asserts the number of iteration groups and the size of each.
     fn assert_copies(found: &[Copy], copies: usize, number: u32) {
         let numbers: Vec<Overlap> = found.iter().map(|copy| copy.number).collect();
         assert_eq!(numbers, vec![Overlap::AtMost(number); copies]);

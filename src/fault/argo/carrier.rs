@@ -1,4 +1,4 @@
-//! What the objects do that a workflow carries.
+//! Reads the faults of the objects that are embedded in a workflow.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::fault::{
 };
 use crate::object::Object;
 
-/// The kinds that others in the same workflow refer to.
+/// Kinds that other objects in the same workflow may reference.
 const REFERRED_TO: &[(&str, &str)] = &[
     (LITMUS, "ChaosExperiment"),
     (GROUP, "WorkflowTemplate"),
@@ -23,29 +23,29 @@ const REFERRED_TO: &[(&str, &str)] = &[
 /// A fault of a step.
 pub(super) struct Carried {
     pub(super) fault: Fault,
-    /// Whether the step ends no sooner than the fault.
+    /// True if the step lasts at least as long as the fault.
     pub(super) waits: bool,
 }
 
-/// What has been found in a workflow.
+/// Faults, notes and errors found in a workflow.
 #[derive(Default)]
 pub(super) struct Cargo {
     pub(super) faults: Vec<Carried>,
     pub(super) notes: Vec<Note>,
     pub(super) refusals: Vec<Unreadable>,
-    /// When something recurs that is carried; the fastest of several.
+    /// Schedule of the embedded objects; the most frequent if there are several.
     pub(super) schedule: Option<Recurrence>,
-    /// Whether something in it says that it is chaos.
+    /// True if anything in the workflow declares itself as chaos.
     pub(super) declared: bool,
 }
 
-/// A workflow that carries objects.
+/// Reader of the objects that are embedded in a workflow.
 pub(super) struct Carrier {
-    /// What is there once the workflow has applied what others refer to.
+    /// Referenced objects, including those that the workflow itself applies.
     surroundings: Surroundings,
-    /// Definitions that only the run knows, by namespace and name.
+    /// Namespace and name of the ChaosExperiments and templates that depend on run-time values.
     untold: BTreeSet<(String, String)>,
-    /// Whether something else says that the workflow is about chaos.
+    /// True if the workflow is declared or suspected to be chaos for another reason.
     suspicious: bool,
 }
 
@@ -70,7 +70,7 @@ impl Carrier {
         }
     }
 
-    /// What the steps do to an object that they have a manifest of.
+    /// Adds the faults of applying, patching or deleting an embedded object.
     pub(super) fn carry(&self, found: &Found, cargo: &mut Cargo) -> Result<(), Unreadable> {
         match found.verb {
             Verb::Get => Ok(()),
@@ -120,7 +120,7 @@ impl Carrier {
         }
     }
 
-    /// Whether an engine runs a definition that only the run knows.
+    /// Returns true for a ChaosEngine that runs a ChaosExperiment which depends on run-time values.
     fn runs_something_untold(&self, object: &Object) -> bool {
         let experiments = object.value().pointer("/spec/experiments");
         let experiments = experiments.and_then(Value::as_array).into_iter().flatten();
@@ -135,7 +135,7 @@ impl Carrier {
             })
     }
 
-    /// Deleting chaos ends it.
+    /// Adds the faults of a deletion. Deleting a chaos object only ends its chaos.
     fn delete(&self, found: &Found, cargo: &mut Cargo) {
         if fault::is_of_a_tool(&found.object) {
             return;
@@ -146,7 +146,9 @@ impl Carrier {
             }
             Ok(Some(experiment)) => cargo.take(found, experiment),
             Ok(None) if !self.suspicious => {}
-            Ok(None) | Err(_) => cargo.doubt(found, "what this deletion takes away cannot be told"),
+            Ok(None) | Err(_) => {
+                cargo.doubt(found, "the effect of this deletion cannot be determined")
+            }
         }
     }
 
@@ -157,17 +159,19 @@ impl Carrier {
         }
         if fault::is_of_a_tool(&found.object) {
             let kind = &found.object.reference().kind;
-            let what = format!("what this patch makes of the {kind} is judged when it is applied");
+            let what = format!(
+                "this step patches a {kind}; the result is judged when the patch is applied"
+            );
             cargo.doubt(found, &what);
             cargo.declared = true;
         } else if self.suspicious {
-            cargo.doubt(found, "what this patch does cannot be told");
+            cargo.doubt(found, "the effect of this patch cannot be determined");
         }
     }
 }
 
 impl Cargo {
-    /// Takes note of a fault of the workflow itself.
+    /// Adds a fault of the workflow itself.
     pub(super) fn push(&mut self, fault: Fault) {
         self.faults.push(Carried {
             fault,
@@ -194,7 +198,7 @@ impl Cargo {
         ));
     }
 
-    /// Takes over what an object does that lies in the workflow.
+    /// Merges the experiment of an embedded object into the findings.
     fn take(&mut self, found: &Found, experiment: Experiment) {
         let path = &found.path;
         for mut fault in experiment.faults {
@@ -212,13 +216,14 @@ impl Cargo {
         self.declared |= experiment.declared;
     }
 
-    /// Takes note of a program that nobody can tell before the workflow runs.
+    /// Adds an unknown fault for a container that depends on run-time values.
     pub(super) fn run_untold(&mut self, path: &str, runs: Overlap) {
-        let what = "this program depends on values that are only known when the workflow runs";
+        let what = "this container depends on values that are only known when the workflow runs";
         self.add(Fault::untold(path, what), runs, true);
     }
 
-    /// Adds the faults of the container at `path`, except those of manifests in its script, which were carried already.
+    /// Adds the faults of the container at `path`, except those of manifests in its script, which
+    /// were already added.
     pub(super) fn run(&mut self, path: &str, experiment: Experiment, runs: Overlap) {
         let target = |fault: &Fault| {
             let mut bare = fault.clone();
@@ -244,7 +249,7 @@ impl Cargo {
     }
 }
 
-/// The path of a field inside the text at `path`.
+/// Returns the path of a field nested in the string at `path`.
 fn inside(path: &str, field: &str) -> String {
     format!("{path}: {field}")
 }
@@ -267,7 +272,7 @@ pub(super) fn move_inside(path: &str, fault: &mut Fault) {
     rename(fault, |field| *field = inside(path, field));
 }
 
-/// Changes the name of every field that a fault speaks of.
+/// Applies `change` to every field path in a fault.
 pub(super) fn rename(fault: &mut Fault, mut change: impl FnMut(&mut String)) {
     change(&mut fault.field);
     change(&mut fault.duration_field);

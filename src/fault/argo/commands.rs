@@ -1,4 +1,4 @@
-//! Commands of kubectl that a template runs.
+//! Finds the kubectl commands that a template runs.
 
 use serde_json::Value;
 
@@ -11,22 +11,22 @@ const KUBECTL: &str = "kubectl";
 /// Maximum depth of quoted scripts that are searched for calls.
 const MAX_QUOTING: usize = 3;
 
-/// Commands that apply a manifest.
+/// Subcommands that apply a manifest.
 const APPLYING: &[&str] = &["apply", "create", "replace"];
 
-/// Commands that hurt pods or nodes without an object that could be judged.
+/// Subcommands that disrupt pods or nodes without creating an object that could be judged.
 const MEDDLING: &[&str] = &[
     "annotate", "cordon", "cp", "debug", "drain", "edit", "exec", "patch", "replace", "rollout",
     "run", "scale", "set", "taint",
 ];
 
-/// Commands that may set chaos off that has been applied before.
+/// Subcommands that may activate an existing chaos object.
 const STIRRING: &[&str] = &["annotate", "edit", "patch", "replace", "set"];
 
-/// The state of an engine that is stopped.
+/// `engineState` of a stopped ChaosEngine.
 const STOP: &str = "stop";
 
-/// Flags of kubectl whose value is the next word.
+/// kubectl flags that take the next argument as their value.
 const VALUED: &[&str] = &[
     "-n",
     "--namespace",
@@ -52,7 +52,7 @@ const VALUED: &[&str] = &[
     "--output",
 ];
 
-/// The words of a command that are no flags: its verb first.
+/// Returns the positional arguments of a command, starting with the subcommand.
 pub(super) fn plain<'w>(words: impl Iterator<Item = &'w str>) -> Vec<&'w str> {
     let mut found = Vec::new();
     let mut is_value = false;
@@ -65,7 +65,7 @@ pub(super) fn plain<'w>(words: impl Iterator<Item = &'w str>) -> Vec<&'w str> {
     found
 }
 
-/// The words of each command of kubectl in a container, a script or a resource.
+/// Returns the arguments of each kubectl command in a container, script or resource template.
 fn commands(template: &Value) -> Vec<Vec<String>> {
     let mut found = Vec::new();
     if let Some(resource) = template.get("resource") {
@@ -98,8 +98,8 @@ fn calls(container: &Value) -> Vec<Vec<String>> {
     found
 }
 
-/// Finds kubectl among these words, and in the scripts that they quote. Other languages write a call as a list, which a
-/// shell reads as words with brackets and commas.
+/// Finds kubectl calls in these arguments and in the scripts that they quote. Other languages write
+/// a call as a list, which the shell parser returns as words with brackets and commas.
 fn find_calls(words: &[String], depth: usize, found: &mut Vec<Vec<String>>) {
     let bare = |word: &str| word.trim_matches(['"', '\'', ',', '[', ']']).to_owned();
     let mut arguments = words.iter().flat_map(|word| {
@@ -123,7 +123,7 @@ fn find_calls(words: &[String], depth: usize, found: &mut Vec<Vec<String>>) {
     }
 }
 
-/// The containers of a template, and where they stand in it.
+/// Returns the containers of a template with their relative paths.
 pub(super) fn containers(template: &Value) -> Vec<(String, &Value)> {
     let mut found = Vec::new();
     for key in ["container", "script"] {
@@ -140,8 +140,8 @@ pub(super) fn containers(template: &Value) -> Vec<(String, &Value)> {
     found
 }
 
-/// The namespace in which a template applies what names none itself; `None` where only the run
-/// knows.
+/// Returns the namespace in which a template applies objects that specify none; `None` if it is
+/// only known at run time.
 pub(super) fn namespace(template: &Value, own: &str) -> Option<String> {
     let mut named: Vec<Option<String>> = applying(template).map(|words| flag(&words)).collect();
     named.sort();
@@ -155,7 +155,7 @@ pub(super) fn namespace(template: &Value, own: &str) -> Option<String> {
     told.then_some(chosen)
 }
 
-/// The value of `-n` or `--namespace`.
+/// Returns the value of `-n` or `--namespace`.
 fn flag(words: &[String]) -> Option<String> {
     words.iter().enumerate().find_map(|(at, word)| {
         if ["-n", "--namespace"].contains(&word.as_str()) {
@@ -167,20 +167,20 @@ fn flag(words: &[String]) -> Option<String> {
     })
 }
 
-/// Whether a template applies manifests.
+/// Returns true if a template applies manifests.
 pub(super) fn applies(template: &Value) -> bool {
     let image = template.pointer("/container/image").and_then(Value::as_str);
     let checker = image.is_some_and(|image| image.contains("litmus-checker"));
     checker || applying(template).next().is_some()
 }
 
-/// The address from which a template applies manifests.
+/// Returns the URL from which a template applies manifests.
 pub(super) fn url(template: &Value) -> Option<String> {
     let is_url = |word: &String| ["http://", "https://"].iter().any(|it| word.contains(it));
     applying(template).flatten().find(is_url)
 }
 
-/// The commands that apply manifests.
+/// Returns the commands that apply manifests.
 fn applying(template: &Value) -> impl Iterator<Item = Vec<String>> {
     commands(template).into_iter().filter(|words| {
         let verb = plain(words.iter().map(String::as_str)).first().copied();
@@ -188,7 +188,8 @@ fn applying(template: &Value) -> impl Iterator<Item = Vec<String>> {
     })
 }
 
-/// Whether a container changes more than objects that are judged themselves.
+/// Returns true if a container runs a disruptive kubectl command, as opposed to writing objects
+/// that are judged themselves.
 pub(super) fn meddles(container: &Value) -> bool {
     calls(container).iter().any(
         |words| match plain(words.iter().map(String::as_str)).as_slice() {
@@ -200,13 +201,13 @@ pub(super) fn meddles(container: &Value) -> bool {
     )
 }
 
-/// Whether a template changes chaos objects that stand elsewhere, other than to stop them.
+/// Returns true if a template modifies existing chaos objects other than to stop them.
 pub(super) fn stirs(template: &Value) -> bool {
     let manifest = template
         .pointer("/resource/manifest")
         .and_then(Value::as_str);
     let manifest = manifest.unwrap_or_default();
-    // One that says what it changes is read by itself.
+    // A manifest that identifies its object is read as an embedded object.
     let told = manifest.contains("apiVersion");
     let stops =
         |words: &[String]| manifest.contains(STOP) || words.iter().any(|word| word.contains(STOP));
@@ -219,7 +220,7 @@ pub(super) fn stirs(template: &Value) -> bool {
     stirred && !told
 }
 
-/// Whether a word names a kind of a chaos tool, the deletion of which only ends chaos.
+/// Returns true if a resource name refers to kinds of a chaos tool. Deleting those only ends chaos.
 pub(super) fn is_chaos(kind: &str) -> bool {
     let kind = kind.split('/').next().unwrap_or_default();
     kind.split(',').all(|kind| {

@@ -1,4 +1,4 @@
-//! When a CronWorkflow runs.
+//! Reads the schedule of a CronWorkflow.
 
 use std::time::Duration;
 
@@ -8,8 +8,8 @@ use crate::fault::rhythm::{self, Rhythm};
 use crate::fault::{Experiment, Fault, Note, Recurrence, Unreadable};
 use crate::object::Field;
 
-/// Reads when a CronWorkflow runs, and counts the runs that hurt together. `when` and
-/// `stopStrategy` only ever keep a run away.
+/// Reads the schedule of a CronWorkflow and counts the runs whose faults overlap. `when` and
+/// `stopStrategy` are ignored, because they can only skip runs.
 pub(super) fn recur(
     spec: &Field<'_>,
     carried: Vec<Carried>,
@@ -22,8 +22,8 @@ pub(super) fn recur(
     let stacked = carried.into_iter().map(|Carried { fault, waits }| {
         let rhythm = Rhythm {
             gap: recurrence.shortest_gap.saturating_sub(late),
-            // A run that replaces another ends that workflow, not the chaos it has applied; and one
-            // that waits for another waits for the workflow.
+            // `Replace` ends the previous workflow but not the chaos it has applied, and `Forbid`
+            // waits only for the workflow.
             allows_overlap: !(forbids && waits),
         };
         let mut fault = [fault];
@@ -35,7 +35,7 @@ pub(super) fn recur(
     if recurrence.time_zone.is_none() {
         experiment.notes.push(Note {
             field: spec.get("timezone").path().to_owned(),
-            message: "missing, so that the controller's own zone counts, which nobody can see here; taken for UTC".to_owned(),
+            message: "not set, so the controller's time zone applies, which is unknown here; assuming UTC".to_owned(),
         });
     }
     experiment.schedule = Some(recurrence);
@@ -43,7 +43,7 @@ pub(super) fn recur(
     Ok(())
 }
 
-/// How much later than its tick a run may begin.
+/// Returns how long after its tick a run may start.
 fn lateness(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Duration, Unreadable> {
     let field = spec.get("startingDeadlineSeconds");
     let seconds = field.integer()?.and_then(|it| u64::try_from(it).ok());
@@ -52,7 +52,7 @@ fn lateness(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Duration, U
         experiment.notes.push(Note {
             field: field.path().to_owned(),
             message: format!(
-                "a run that was missed begins up to {} s late, outside of its schedule",
+                "a missed run may start up to {} s late, outside its schedule",
                 late.as_secs()
             ),
         });
@@ -60,7 +60,7 @@ fn lateness(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Duration, U
     Ok(late)
 }
 
-/// Older workflows have one schedule, newer ones a list; both are honoured.
+/// Reads both `schedule`, which older workflows use, and the newer `schedules` list.
 fn recurrence(spec: &Field<'_>) -> Result<Recurrence, Unreadable> {
     let (one, many) = (spec.get("schedule"), spec.get("schedules"));
     let mut schedules = many.texts()?.unwrap_or_default();

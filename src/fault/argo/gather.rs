@@ -1,4 +1,4 @@
-//! Everything that a workflow applies, deletes or carries along, object by object.
+//! Collects the objects that a workflow applies, deletes or passes as values.
 
 use serde_json::Value;
 
@@ -11,33 +11,30 @@ use super::{DEEPEST, is_one};
 use crate::fault::{Overlap, Unreadable, is_of_a_tool};
 use crate::object::Object;
 
-/// An object that lies in a workflow.
+/// An object embedded in a workflow.
 pub(super) struct Found {
-    /// The text in which it lies.
+    /// Path of the string that contains the object.
     pub(super) path: String,
     pub(super) object: Object,
-    /// Whether something that decides is only known when the workflow runs.
+    /// True if a field that affects the verdict is only known at run time.
     pub(super) untold: bool,
     pub(super) verb: Verb,
     pub(super) runs: Overlap,
-    /// Whether the step ends no sooner than the chaos it applies.
+    /// True if the step lasts at least as long as the chaos it applies.
     pub(super) waits: bool,
-    /// In how many texts it lies.
+    /// Nesting depth in strings.
     pub(super) depth: usize,
-    /// Whether it is a value for somebody else to apply.
+    /// True if the object is a parameter value for another step to apply.
     handed: bool,
 }
 
-/// What is done with an object.
+/// Operation that a step performs on an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verb {
-    /// It is created, applied or replaced; or nobody knows, which is the same.
+    /// Create, apply or replace. Also assumed if the operation is unknown.
     Apply,
-    /// Parts of it are changed.
     Patch,
-    /// It is deleted.
     Delete,
-    /// It is looked at.
     Get,
 }
 
@@ -52,27 +49,28 @@ impl Verb {
     }
 }
 
-/// What lies in a workflow.
+/// All objects embedded in a workflow.
 #[derive(Default)]
 pub(super) struct Gathered {
     pub(super) found: Vec<Found>,
-    /// Texts about chaos that cannot be read.
+    /// Paths of the strings that mention chaos but cannot be parsed.
     pub(super) unread: Vec<String>,
 }
 
-/// What holds for all texts of a piece.
+/// Context shared by all strings of a fragment.
 #[derive(Clone, Copy)]
 struct Piecewise<'a> {
     runs: Overlap,
     waits: bool,
-    /// Where an object lands that names no namespace; `None` where only the run knows.
+    /// Namespace for objects that specify none; `None` if it is only known at run time.
     namespace: Option<&'a str>,
     verb: Verb,
-    /// In how many texts it lies.
+    /// Nesting depth in strings.
     depth: usize,
 }
 
-/// Gathers what lies in the pieces of a workflow in `namespace`, which lies itself in `depth` texts.
+/// Collects the objects in the fragments of a workflow that is in `namespace` and is itself nested
+/// `depth` strings deep.
 pub(super) fn gather(
     pieces: &[Piece],
     namespace: &str,
@@ -99,8 +97,8 @@ pub(super) fn gather(
     Ok(gathered)
 }
 
-/// Whether a step waits for the chaos it applies, as the program of Litmus does. The condition of a
-/// resource may hold long before.
+/// Returns true if a step waits for the chaos it applies, as `litmus-checker` does. The condition
+/// of a resource template may be met much earlier.
 fn waits(template: &Value) -> bool {
     let image = template.pointer("/container/image").and_then(Value::as_str);
     image.is_some_and(|image| image.contains("litmus-checker"))
@@ -145,7 +143,7 @@ impl Gathered {
         let untold = placeless || is_untold(object.value());
         let object = object.in_namespace(around.namespace.unwrap_or(UNTOLD));
         let of_tool = is_of_a_tool(&object) || is_one(&object);
-        // What lies in an object of a tool is for its reader.
+        // Objects nested in a tool's object are left to that tool's reader.
         if around.verb == Verb::Apply && !of_tool {
             let deeper = Piecewise {
                 depth: around.depth.saturating_add(1),
@@ -172,7 +170,7 @@ impl Gathered {
         Ok(())
     }
 
-    /// A manifest that is handed on is found where it is used as well.
+    /// Drops manifests passed as parameters that were also found where they are used.
     fn leave_out_twins(&mut self) {
         let used: Vec<Object> = {
             let used = self.found.iter().filter(|it| !it.handed);
@@ -184,11 +182,15 @@ impl Gathered {
 }
 
 fn too_deep(path: &str) -> Unreadable {
-    let accepted = "chaos objects that lie less deep, in a text of less than 1 MiB";
-    Unreadable::new(path, "a chaos object within", accepted)
+    let accepted = "chaos objects that are nested less deeply, in a string of less than 1 MiB";
+    Unreadable::new(
+        path,
+        "a chaos object in a deeply nested or oversized string",
+        accepted,
+    )
 }
 
-/// Objects that stand in another as they are, and not as text: the outermost.
+/// Returns the outermost objects that are nested in a value as structured data, not as strings.
 fn within(value: &Value) -> Vec<(String, &Value)> {
     let mut found = Vec::new();
     let mut pending = members(value);
@@ -225,8 +227,8 @@ fn members(value: &Value) -> Vec<(String, &Value)> {
     }
 }
 
-/// Whether something that decides is only known when the workflow runs. Names and labels decide
-/// nothing.
+/// Returns true if a field that affects the verdict is only known at run time. Names and labels do
+/// not affect it.
 fn is_untold(value: &Value) -> bool {
     let rest = value.as_object().into_iter().flatten();
     let rest = rest.filter(|(key, _)| !["metadata", "status"].contains(&key.as_str()));
@@ -261,7 +263,7 @@ mod tests {
         assert_eq!(found(&plain, DEEPEST), Ok(0));
         let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos"});
         assert!(found(&chaos, DEEPEST).is_err());
-        // What stands in another as it is lies one deeper.
+        // A structurally nested object is one level deeper.
         let two = pod(&json!({"inner": plain}));
         assert_eq!(found(&two, DEEPEST - 1), Ok(2));
         let three = pod(&json!({"inner": two}));

@@ -1,4 +1,4 @@
-//! The objects in which templates stand: the workflow itself, and those it refers to.
+//! Sources of templates: the workflow itself and the objects that it references.
 
 use std::rc::Rc;
 
@@ -11,9 +11,9 @@ use super::unfold::without;
 use crate::fault::Surroundings;
 use crate::object::Object;
 
-/// A spec that holds templates.
+/// A workflow spec with its templates.
 pub(super) struct Library {
-    /// What it was found as; the workflow's own is found as nothing.
+    /// Cluster scope and name of the referenced object; `None` for the workflow's own spec.
     found_as: Option<(bool, String)>,
     /// The path of the spec in its object.
     pub(super) path: String,
@@ -40,14 +40,14 @@ impl Library {
         }
     }
 
-    /// The number of the template of this name.
+    /// Returns the index of the template with this name.
     pub(super) fn named(&self, name: &str) -> Option<usize> {
         let is_named = |it: &Rc<Value>| it.get("name").and_then(Value::as_str) == Some(name);
         self.templates.iter().position(is_named)
     }
 }
 
-/// All libraries of a workflow.
+/// The template libraries that have been loaded for a workflow.
 pub(super) struct Shelf<'a> {
     surroundings: &'a Surroundings,
     workflow: &'a Object,
@@ -72,7 +72,7 @@ impl<'a> Shelf<'a> {
         self.libraries.get(index)
     }
 
-    /// The library that a reference names; where there is none, why what it does cannot be told.
+    /// Returns the index of the referenced library, or the reason why it cannot be resolved.
     pub(super) fn find(&mut self, reference: &Reference) -> Result<usize, String> {
         let key = Some((reference.cluster, reference.name.clone()));
         if let Some(known) = self.libraries.iter().position(|it| it.found_as == key) {
@@ -97,19 +97,21 @@ impl<'a> Shelf<'a> {
         let open = somewhere || reference.name.contains(UNTOLD);
         Err(match (open, self.surroundings.knows(kind)) {
             (true, _) => format!(
-                "{reference} cannot be seen through; the chaos it applies is judged when it is created"
+                "{reference} cannot be resolved before the workflow runs; the chaos it applies is judged when it is created"
             ),
-            (false, true) => format!("there is no {reference}, so what it does cannot be told"),
+            (false, true) => {
+                format!("{reference} does not exist, so its effect cannot be determined")
+            }
             (false, false) => {
-                format!("{reference} is not in view (apply it first, or add its manifest)")
+                format!("{reference} was not found (apply it first, or add its manifest)")
             }
         })
     }
 }
 
 impl Shelf<'_> {
-    /// What a running workflow has kept of the object that a reference names: its controller does
-    /// not look at the object again.
+    /// Returns the copy of a referenced object that a running workflow stores in its status. The
+    /// Argo controller does not read the object again.
     fn stored(&self, reference: &Reference) -> Option<(Value, &'static str)> {
         let status = self.workflow.value().get("status")?;
         if reference.template.is_empty() {
@@ -137,15 +139,15 @@ impl Shelf<'_> {
         kept.then(|| (spec(), "status.storedTemplates"))
     }
 
-    /// The objects that have been looked into: whether of the whole cluster, and the name.
+    /// Returns the cluster scope and name of each referenced object that was loaded.
     pub(super) fn uses(&self) -> Vec<(bool, String)> {
         let found = self.libraries.iter().filter_map(|it| it.found_as.clone());
         found.collect()
     }
 }
 
-/// A template with what it does not say itself. Of lists, both count. Goes no deeper than the parser that read the
-/// template has let it nest.
+/// Merges defaults into a template. Lists are concatenated. Recursion is bounded by the nesting
+/// limit of the parser that read the template.
 fn completed(own: &Value, defaults: &Value) -> Value {
     match (own, defaults) {
         (Value::Object(own), Value::Object(defaults)) => {
@@ -210,7 +212,7 @@ mod tests {
             };
             let mut shelf = Shelf::new(Surroundings::NONE, &workflow);
             let why = shelf.find(&reference).unwrap_err();
-            assert_eq!(why.contains("cannot be seen through"), open, "{why}");
+            assert_eq!(why.contains("cannot be resolved"), open, "{why}");
         }
     }
 

@@ -1,5 +1,5 @@
-//! The objects that a text holds: as YAML or JSON, in lists and in other values, or quoted by a
-//! script, in base64 as well.
+//! Extracts objects from a string: YAML or JSON, lists and other values, quoted parts of a script,
+//! and base64.
 
 use serde_json::Value;
 
@@ -8,28 +8,28 @@ use crate::fault::GROUPS_OF_TOOLS;
 use crate::fault::shell::Script;
 use crate::yaml;
 
-/// Without these no text holds an object.
+/// Keys that every object has. A string without them contains no object.
 const MARKS: [&str; 2] = ["apiVersion", "kind"];
 
-/// The largest text that is looked into.
+/// Maximum size of a string that is scanned.
 pub(super) const LARGEST: usize = 1 << 20;
 
-/// How often a text is looked through at most, for what lies in it.
+/// Total bytes that may be scanned, as a multiple of the length of the string.
 const AGAIN: usize = 16;
 
-/// What has been found in a text.
+/// Result of scanning a string for objects.
 #[derive(Default)]
 pub(super) struct Held {
     pub(super) objects: Vec<Value>,
-    /// Whether there is something about chaos that could not be read.
+    /// True if the string mentions chaos that could not be parsed.
     pub(super) unread: bool,
-    /// Whether there is something about chaos that lies too deep, or in too large a text.
+    /// True if chaos is mentioned in a string that is nested too deeply or is too large.
     pub(super) too_deep: bool,
-    /// How much text may still be looked through: what lies in another is looked through again.
+    /// Bytes that may still be scanned. Nested strings count again at each level.
     room: usize,
 }
 
-/// The objects in `text`.
+/// Returns the objects in `text`.
 pub(super) fn held(text: &str) -> Held {
     let mut held = Held {
         room: text.len().saturating_mul(AGAIN),
@@ -39,7 +39,7 @@ pub(super) fn held(text: &str) -> Held {
     held
 }
 
-/// Whether a text speaks of chaos.
+/// Returns true if a string mentions the API group of a chaos tool.
 pub(super) fn about_chaos(text: &str) -> bool {
     GROUPS_OF_TOOLS.iter().any(|group| text.contains(group))
 }
@@ -74,7 +74,7 @@ impl Held {
         }
     }
 
-    /// What stands in a value: an object, a list of them, or texts that hold some.
+    /// Scans a value: an object, a list of objects, or strings that contain them.
     fn value(&mut self, value: Value, depth: usize) {
         let mut pending = vec![value];
         while let Some(value) = pending.pop() {
@@ -114,14 +114,14 @@ impl Held {
             }
         }
         if self.objects.len() == before {
-            // JSON whose quotes are none of a shell.
+            // JSON whose quotes are not shell quotes.
             let values = braces(text);
             lost = values.is_none();
             for value in values.into_iter().flatten() {
                 self.value(value, depth);
             }
         }
-        // What the quotes hide from this reader is still there.
+        // Chaos that quoting hides from this scanner still counts.
         let found = self.objects.len() > before;
         self.unread |= about_chaos(text) && (lost || !found);
     }
@@ -133,7 +133,7 @@ fn is_object(map: &serde_json::Map<String, Value>) -> bool {
         .all(|mark| map.get(*mark).is_some_and(Value::is_string))
 }
 
-/// The documents of a text that is nothing but YAML or JSON; `None` where one cannot be read, or
+/// Parses a string that is entirely YAML or JSON. Returns `None` if a document is invalid, or if
 /// none is a map or a list.
 fn documents(text: &str) -> Option<Vec<Value>> {
     let read = yaml::read(text, LARGEST).into_iter();
@@ -144,7 +144,8 @@ fn documents(text: &str) -> Option<Vec<Value>> {
     values.iter().any(structured).then_some(values)
 }
 
-/// What stands between the first brace and the last, where nothing else in the text is an object.
+/// Parses the text from the first brace to the last, unless the rest of the string may also contain
+/// an object.
 fn braces(text: &str) -> Option<Vec<Value>> {
     let (before, rest) = text.split_at_checked(text.find('{')?)?;
     let (inside, after) = rest.split_at_checked(rest.rfind('}')?.saturating_add(1))?;
@@ -154,8 +155,8 @@ fn braces(text: &str) -> Option<Vec<Value>> {
     (!elsewhere).then(|| documents(inside)).flatten()
 }
 
-/// The lines of manifests among others: from the first that begins one, as long as they are
-/// indented as far.
+/// Parses manifests that are surrounded by other lines. Each starts at an `apiVersion:` or `kind:`
+/// line and ends where the indentation decreases.
 fn lines(text: &str) -> Option<Vec<Value>> {
     let mut found = Vec::new();
     let mut block: Vec<&str> = Vec::new();

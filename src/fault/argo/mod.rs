@@ -1,16 +1,20 @@
-//! Argo: workflows that carry chaos, as text for a step to apply or as a program that a step runs.
+//! Reads Argo workflows that contain chaos, as a manifest that a step applies or as a command that
+//! a step runs.
 //!
-//! What a workflow applies passes the guard again when it is applied; reading it here tells early
-//! what is provably bad, and what is only known at run time. A workflow declares itself as chaos by a
-//! label or by the chaos it carries. Any other is read for evidence only; its names are a suspicion.
+//! Objects that a workflow applies pass through the guard again when they are applied. Reading them
+//! here gives an early report of provable violations and of values that are only known at run time.
+//! A workflow declares itself as chaos by a label or by the chaos it contains. Any other workflow
+//! is read for evidence only; its names can only make it suspicious.
 //!
-//! A workflow is `unfold`ed into pieces: its templates and those of the objects it refers to (its
-//! `library`), as often as `calls` reach them, with the values that stand in its `scope`. From each
-//! piece, objects are `gather`ed out of texts (`manifests`, quoted in a script, `packed` in base64) and
-//! read, each by its own reader, by the `carrier`; each container is read as a pod, a `program`.
+//! `expand` splits a workflow into fragments: its own templates and those of the objects it
+//! references (`library`), once for each distinct call (`calls`), with parameters substituted
+//! (`scope`). `collect` extracts objects from the strings of each fragment (`manifests`), including
+//! those quoted in a script or `encoded` in base64, and `embedded` passes each object to its
+//! reader. `pods` reads each container as a Pod.
 //!
-//! A template by itself does nothing. It is judged like a workflow that has not been submitted: what
-//! is bad whoever calls it is told, and what depends on who calls it is left to that workflow.
+//! A WorkflowTemplate does nothing by itself, so it is judged like a workflow that has not been
+//! submitted: violations that hold for every caller are reported, and the rest is judged with the
+//! calling workflow.
 
 mod callers;
 mod calls;
@@ -43,18 +47,18 @@ use crate::fault::{Aim, Experiment, Fault, Note, Reading, Surroundings, Tool, Un
 use crate::object::{Field, Object};
 use serde_json::Value;
 
-/// The group of all kinds of Argo Workflows.
+/// API group of Argo Workflows.
 pub(super) const GROUP: &str = "argoproj.io";
-/// What is never live itself, and nothing refers to.
+/// Group and kind of a Workflow, which is never live itself and which no other object references.
 pub(super) const WORKFLOW: (&str, &str) = (GROUP, "Workflow");
 
-/// The kinds that do nothing before a workflow refers to them.
+/// Kinds that have no effect until a workflow references them.
 const TEMPLATES: &[&str] = &["ClusterWorkflowTemplate", "WorkflowTemplate"];
 
-/// In how many texts a workflow or a manifest may lie.
+/// Maximum depth to which a workflow or manifest may be nested in strings.
 const DEEPEST: usize = 4;
 
-/// Reads a Workflow, a CronWorkflow, or a template of workflows.
+/// Reads a Workflow, CronWorkflow, WorkflowTemplate or ClusterWorkflowTemplate.
 pub(super) fn read(object: &Object, surroundings: &Surroundings) -> Reading {
     read_within(object, surroundings, 0)
 }
@@ -70,14 +74,14 @@ pub(super) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Re
     Ok(found.filter(|it| it.faults != evidence))
 }
 
-/// What a reading of a workflow looks for.
+/// Mode in which a workflow is read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pass {
-    /// Parsed actions with a definite target, and whether the workflow carries chaos.
+    /// Finds parsed actions with a definite target, and whether the workflow contains chaos.
     Evidence,
-    /// The worst case of a workflow that does not.
+    /// Computes the worst case of a workflow that contains no declared chaos.
     Suspicion,
-    /// The worst case of declared chaos.
+    /// Computes the worst case of declared chaos.
     Declared,
 }
 
@@ -123,7 +127,8 @@ fn read_as(object: &Object, surroundings: &Surroundings, depth: usize, pass: Pas
     Ok(Some(experiment))
 }
 
-/// Whether an object is one of Argo Workflows. What it does, the objects and pods do that it makes.
+/// Returns true for the kinds of Argo Workflows. They act only through the objects and pods that
+/// they create.
 pub(super) fn is_one(object: &Object) -> bool {
     let workflows = ["CronWorkflow", "Workflow"].iter();
     workflows
@@ -131,18 +136,18 @@ pub(super) fn is_one(object: &Object) -> bool {
         .any(|kind| object.is(GROUP, kind))
 }
 
-/// Whether an object is a template of workflows, which does nothing by itself.
+/// Returns true for a WorkflowTemplate or ClusterWorkflowTemplate, which does nothing by itself.
 fn is_template(object: &Object) -> bool {
     TEMPLATES.iter().any(|kind| object.is(GROUP, kind))
 }
 
-/// A workflow before it has been read.
+/// A workflow that has not been expanded yet.
 struct Manuscript<'a> {
     object: &'a Object,
     surroundings: &'a Surroundings,
     suspicious: bool,
     pass: Pass,
-    /// Its spec.
+    /// The workflow spec.
     workflow: Field<'a>,
     depth: usize,
 }
@@ -155,14 +160,12 @@ impl Manuscript<'_> {
         let gathered = gather(&unfolded.pieces, namespace, self.depth)?;
         let mut cargo = self.cargo(&unfolded, &gathered)?;
         if unfolded.too_large && (cargo.declared || self.suspicious || self.speaks_of_chaos()) {
-            let accepted = "a workflow that unfolds to less than 2000 steps and 8 MiB of text";
-            return Err(Unreadable::new(
-                path,
-                "more than can be looked through",
-                accepted,
-            ));
+            let accepted =
+                "a workflow that expands to fewer than 2000 steps and less than 8 MiB of text";
+            return Err(Unreadable::new(path, "too large to analyze", accepted));
         }
-        // A workflow that restarts an application may fetch what it likes.
+        // Unresolved content counts only for chaos: a workflow that merely restarts an application
+        // may fetch anything.
         if cargo.declared || self.suspicious {
             let missing = unfolded.missing.into_iter().map(|it| (it.path, it.what));
             let hidden = unfolded.pieces.iter().flat_map(unseen);
@@ -181,7 +184,7 @@ impl Manuscript<'_> {
         if !is_template(self.object) {
             cargo.notes.push(Note {
                 field: path.to_owned(),
-                message: "ending the workflow does not end the chaos it has applied".to_owned(),
+                message: "stopping the workflow does not stop the chaos it has applied".to_owned(),
             });
         }
         let experiment = Experiment {
@@ -197,13 +200,13 @@ impl Manuscript<'_> {
         Ok(Some((experiment, cargo.faults)))
     }
 
-    /// Whether any text in it speaks of chaos.
+    /// Returns true if any string in the spec mentions the API group of a chaos tool.
     fn speaks_of_chaos(&self) -> bool {
         let spec = self.workflow.value().unwrap_or(&Value::Null);
         texts(spec, "").iter().any(|(_, text)| about_chaos(text))
     }
 
-    /// What the objects and programs in the pieces do.
+    /// Reads the faults of the embedded objects and containers of all fragments.
     fn cargo(&self, unfolded: &Unfolded, gathered: &Gathered) -> Result<Cargo, Unreadable> {
         let mut cargo = Cargo::default();
         let carrier = Carrier::new(gathered, self.surroundings, self.suspicious);
@@ -211,12 +214,13 @@ impl Manuscript<'_> {
             carrier.carry(found, &mut cargo)?;
         }
         for path in &gathered.unread {
-            let what = "this text cannot be read; the chaos in it is judged when it is created";
+            let what =
+                "this manifest cannot be parsed; the chaos in it is judged when it is created";
             cargo.declared = true;
             cargo.push(Fault::untold(path, what));
         }
         for piece in unfolded.pieces.iter().filter(|it| stirs(&it.content)) {
-            let what = "what this makes of chaos that is there already is judged when it is done";
+            let what = "this step modifies an existing chaos object; the change is judged when it is applied";
             cargo.declared = true;
             cargo.push(Fault::untold(piece.path.clone(), what));
         }
@@ -235,13 +239,16 @@ impl Manuscript<'_> {
     }
 }
 
-/// What only a caller can tell is judged when there is one.
+/// Marks a template as dormant and turns its unknown faults into notes. They are judged with the
+/// calling workflow.
 fn leave_to_callers(experiment: &mut Experiment) {
     experiment.dormant = true;
     for fault in std::mem::take(&mut experiment.faults) {
         match &fault.aim {
             Aim::Unknown(what) => experiment.notes.push(Note {
-                message: format!("{what}; a workflow that uses this template is judged with it"),
+                message: format!(
+                    "{what}; this counts against each workflow that uses the template"
+                ),
                 field: fault.field,
             }),
             Aim::Pods(_)

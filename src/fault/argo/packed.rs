@@ -1,12 +1,13 @@
-//! Text in base64, as Secrets and scripts carry it.
+//! Decodes base64 in Secrets and scripts.
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
 
-/// The fewest characters that are worth a look.
+/// Minimum length of a base64 string that is decoded.
 const SHORTEST: usize = 40;
 
-/// The texts that stand in base64 in `text`: as a whole, wrapped in lines, or as one of its words.
+/// Returns the base64 strings in `text`, decoded: either the entire text, which may be
+/// line-wrapped, or individual words.
 pub(super) fn decoded(text: &str) -> Vec<String> {
     let packed: String = text.split_whitespace().collect();
     let packed = packed.trim_end_matches('=');
@@ -22,7 +23,8 @@ fn is_digit(c: char) -> bool {
     c.is_ascii_alphanumeric() || "+/-_".contains(c)
 }
 
-/// The text that stands in base64 in a word that is not too short, in either alphabet and with or without its padding.
+/// Decodes a word of at least `MIN_ENCODED_LEN` characters, in the standard or URL-safe alphabet,
+/// with or without padding.
 fn decode(word: &str) -> Option<String> {
     const LENIENT: GeneralPurpose = GeneralPurpose::new(
         &alphabet::STANDARD,
@@ -34,7 +36,7 @@ fn decode(word: &str) -> Option<String> {
         return None;
     }
     let standard = word.replace('-', "+").replace('_', "/");
-    // A character that is left over says nothing by itself.
+    // A single trailing character does not encode a byte.
     let whole = standard.len() - usize::from(standard.len() % 4 == 1);
     let bytes = LENIENT.decode(standard.get(..whole)?).ok()?;
     String::from_utf8(bytes).ok()

@@ -1,4 +1,4 @@
-//! The pieces of a workflow, and how they are named.
+//! Fragments of an expanded workflow, and their paths.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,38 +8,38 @@ use serde_json::Value;
 use super::scope::Scope;
 use crate::fault::Overlap;
 
-/// A part of a workflow as it will run.
+/// A part of a workflow, as it will run.
 pub(super) struct Piece {
-    /// Where it stands.
+    /// Path of the fragment.
     pub(super) path: String,
-    /// What stands there, all names replaced.
+    /// Content with all variables substituted.
     pub(super) content: Value,
-    /// How often it runs.
+    /// Number of times it may run.
     pub(super) runs: Overlap,
 }
 
-/// A piece while the workflow is unfolded.
+/// A fragment during expansion.
 pub(super) struct Open {
     pub(super) place: Place,
-    /// The call that led here, where it stands in the same object.
+    /// Path of the call that reached this fragment, if that is in the same object.
     pub(super) site: String,
-    /// What stands here, where it may call others.
+    /// The template before substitution, if the fragment may call others.
     pub(super) written: Option<Rc<Value>>,
     pub(super) scope: Scope,
     pub(super) content: Value,
 }
 
-/// Where a piece stands.
+/// Location of a fragment.
 #[derive(Clone)]
 pub(super) struct Place {
     pub(super) library: usize,
-    /// Which objects lead to the one in which it stands.
+    /// Path prefix: the chain of references that leads to the fragment's object.
     pub(super) chain: String,
     pub(super) path: String,
 }
 
-/// Names each piece. Those that stand at one place are told apart, because faults of one name are
-/// one draw.
+/// Gives each fragment a unique path. Fragments at the same location need different paths, because
+/// faults with the same path count as one draw.
 pub(super) fn named(pieces: Vec<Open>, runs: Vec<Overlap>) -> Vec<Piece> {
     let mut places: BTreeMap<(usize, String), usize> = BTreeMap::new();
     for Open { place, .. } in &pieces {

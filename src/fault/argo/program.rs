@@ -1,4 +1,4 @@
-//! The programs that the templates of a workflow run, read as the pods in which they run.
+//! Reads the containers of a workflow's templates as the Pods in which they run.
 
 use serde_json::{Map, Value, json};
 
@@ -13,7 +13,7 @@ use crate::fault::{self, Experiment, Surroundings, Unreadable};
 use crate::object::Object;
 use crate::yaml;
 
-/// What a template, or else the workflow, says of its pods.
+/// Pod fields that a template sets, or else inherits from the workflow.
 const OF_POD: &[&str] = &[
     "activeDeadlineSeconds",
     "affinity",
@@ -24,39 +24,39 @@ const OF_POD: &[&str] = &[
     "tolerations",
 ];
 
-/// What the workflow alone says, for all its pods.
+/// Pod field that only the workflow sets, for all its pods.
 const NETWORK: &str = "hostNetwork";
 
-/// What both say, one beside the other.
+/// Pod field for which the workflow's and the template's values are combined.
 const VOLUMES: &str = "volumes";
 
-/// The lists of containers of a pod.
+/// Container lists of a pod spec.
 const LISTS: [&str; 2] = ["containers", "initContainers"];
 
-/// The label that marks what runs programs as chaos.
+/// Label that declares a workload as chaos.
 const MARK: &str = "chaos-experiment";
 
-/// A workflow whose programs are read.
+/// Reader of the containers of one workflow.
 pub(super) struct Programs<'a> {
     pub(super) surroundings: &'a Surroundings,
     pub(super) namespace: &'a str,
-    /// What the workflow says for all its templates.
+    /// Workflow specs, whose settings apply to all templates.
     pub(super) specs: Vec<&'a Value>,
-    /// Whether something says that the workflow is about chaos.
+    /// True if the workflow is declared or suspected to be chaos.
     pub(super) suspicious: bool,
     pub(super) pass: Pass,
 }
 
-/// A container and where it stands.
+/// A container with its path.
 struct Program {
     path: String,
     container: Value,
-    /// Whether it does harm, so that it is chaos where nobody can tell what it does.
+    /// True if the container is disruptive, so that it counts as chaos when its effect is unknown.
     marked: bool,
 }
 
 impl Programs<'_> {
-    /// What the containers of a piece do.
+    /// Adds the faults of a fragment's containers.
     pub(super) fn read(&self, piece: &Piece, cargo: &mut Cargo) -> Result<(), Unreadable> {
         let pod = self.pod(&piece.content);
         for program in self.programs(piece) {
@@ -81,8 +81,8 @@ impl Programs<'_> {
         Ok(())
     }
 
-    /// The containers of a piece, those that a patch of its pod brings along, and what the
-    /// executor of Argo runs for it.
+    /// Returns the containers of a fragment, those that `podSpecPatch` adds, and the command that
+    /// Argo's executor runs for it.
     fn programs(&self, piece: &Piece) -> Vec<Program> {
         let template = &piece.content;
         let own = containers(template).into_iter();
@@ -103,8 +103,8 @@ impl Programs<'_> {
         found
     }
 
-    /// The command by which Argo deletes or patches what the flags of a resource template name, or else
-    /// the workload of its manifest.
+    /// Returns the kubectl command with which Argo deletes or patches the objects in a resource
+    /// template's `flags`, or else the workload in its manifest.
     fn by_client(&self, piece: &Piece) -> Option<Program> {
         let resource = piece.content.get("resource")?;
         let text = |key: &str| resource.get(key).and_then(Value::as_str);
@@ -115,10 +115,10 @@ impl Programs<'_> {
         let flags: Vec<&str> = flags.collect();
         let named = plain(flags.iter().copied()).first().copied();
         let (field, workload) = match named {
-            // Taking chaos away ends it, and what a patch makes of it is told elsewhere.
+            // Deleting a chaos object ends it, and patches of chaos objects are reported elsewhere.
             Some(kind) if is_chaos(kind) => return None,
             Some(_) => ("flags", Vec::new()),
-            // In a workflow of chaos, what becomes of the object of a manifest is in doubt already.
+            // In a chaos workflow, the object of the manifest already counts as an unknown fault.
             None if self.suspicious => return None,
             None => ("manifest", workload(manifest)?),
         };
@@ -143,7 +143,7 @@ impl Programs<'_> {
         }
     }
 
-    /// The spec of the pods of a template, without containers.
+    /// Returns the pod spec of a template, without containers.
     fn pod(&self, template: &Value) -> Map<String, Value> {
         let mut pod = Map::new();
         pod.insert("restartPolicy".to_owned(), json!("Never"));
@@ -164,7 +164,8 @@ impl Programs<'_> {
         pod
     }
 
-    /// The patches of the pods of a template, the one that counts most last.
+    /// Returns the `podSpecPatch` values that apply to a template, in order of increasing
+    /// precedence.
     fn patches(&self, template: &Value) -> Vec<Map<String, Value>> {
         let holders = self.specs.iter().rev().copied().chain([template]);
         let texts = holders.filter_map(|it| it.get("podSpecPatch")?.as_str());
@@ -204,7 +205,7 @@ impl Programs<'_> {
     }
 }
 
-/// The volumes of all these lists. Of two with one name, the first counts.
+/// Merges lists of volumes. If two volumes have the same name, the first wins.
 fn volumes<'v>(lists: impl Iterator<Item = &'v Value>) -> Value {
     let mut found: Vec<&Value> = Vec::new();
     for volume in lists.filter_map(Value::as_array).flatten() {
@@ -216,7 +217,7 @@ fn volumes<'v>(lists: impl Iterator<Item = &'v Value>) -> Value {
     Value::Array(found.into_iter().cloned().collect())
 }
 
-/// Whether what a container runs, or where, is only known when the workflow runs.
+/// Returns true if a container's command, image or pod spec is only known at run time.
 fn is_untold(pod: &Map<String, Value>, container: &Value) -> bool {
     let own = ["command", "args", "image"].map(|key| container.get(key));
     let mut texts = own
@@ -227,7 +228,7 @@ fn is_untold(pod: &Map<String, Value>, container: &Value) -> bool {
     texts.any(|(_, text)| text.contains(UNTOLD))
 }
 
-/// A script as the container that runs it.
+/// Converts a script template into the container that runs it.
 fn runnable(container: &Value) -> Value {
     let Some(source) = container.get("source") else {
         return container.clone();
@@ -242,7 +243,8 @@ fn runnable(container: &Value) -> Value {
     container
 }
 
-/// Returns the kubectl arguments that name the object of a manifest. Pods and chaos objects are left to the carrier.
+/// Returns the kubectl arguments that name the object of a manifest. Pods and chaos objects are
+/// left to `EmbeddedReader`.
 fn workload(manifest: &str) -> Option<Vec<String>> {
     let document = yaml::read(manifest, yaml::LARGEST).into_iter().next()?;
     let object = Object::new(document.ok()?.value).ok()?;
@@ -259,7 +261,7 @@ fn workload(manifest: &str) -> Option<Vec<String>> {
     (!object.is("", "Pod") && !fault::is_of_a_tool(&object)).then_some(words)
 }
 
-/// The path of a field of a pod in the template that the pod is made from.
+/// Maps the path of a Pod field to its path in the template.
 fn moved(field: &str, piece: &str, program: &str) -> String {
     if let Some(rest) = field.strip_prefix("spec.containers[0]") {
         return format!("{program}{rest}");

@@ -1,13 +1,13 @@
-//! How often each piece of a workflow may run.
+//! Counts how often each fragment of a workflow may run.
 
 use serde_json::Value;
 
 use crate::fault::Overlap;
 
-/// From which piece to which, and how often for each run of the first.
+/// Caller index, callee index, and the number of calls for each run of the caller.
 pub(super) type Edge = (usize, usize, Overlap);
 
-/// How often a template is tried at most.
+/// Returns the maximum number of attempts of a template.
 pub(super) fn attempts(template: &Value) -> Overlap {
     let strategy = template.get("retryStrategy").filter(|it| it.is_object());
     let Some(strategy) = strategy else {
@@ -23,8 +23,8 @@ pub(super) fn attempts(template: &Value) -> Overlap {
     })
 }
 
-/// The runs of every piece, where what nothing leads to runs once and each is tried as often as
-/// `attempts` says. What leads back to itself may run without end.
+/// Returns the number of runs of each fragment. A fragment without callers runs once, and each run
+/// is multiplied by the fragment's `attempts`. Fragments in a cycle are unbounded.
 pub(super) fn count(attempts: &[Overlap], edges: &[Edge]) -> Vec<Overlap> {
     let mut runs: Vec<Option<Overlap>> = vec![None; attempts.len()];
     let mut open = vec![0_usize; attempts.len()];

@@ -1,5 +1,4 @@
-//! Names in double braces, and what stands for them when the workflow runs, as far as the object
-//! says.
+//! Substitutes `{{…}}` variables with their run-time values, as far as the object determines them.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,7 +7,8 @@ use serde_json::{Map, Value};
 
 pub(super) use crate::fault::shell::RUNTIME_VALUE as UNTOLD;
 
-/// How much text may still be written, so that texts which name each other stay small.
+/// Bytes that substitution may still produce. Bounds the growth of strings that reference each
+/// other.
 pub(super) struct Room(pub(super) usize);
 
 impl Room {
@@ -19,29 +19,30 @@ impl Room {
     }
 }
 
-/// Values by the names under which a text asks for them; `None` where only the run knows.
+/// Values by variable name; `None` if a value is only known at run time.
 pub(super) type Values = BTreeMap<String, Option<String>>;
 
-/// What a text may ask for.
+/// Variables that a string may reference.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Scope {
-    /// The same for the whole workflow.
+    /// Variables of the entire workflow.
     global: Rc<Values>,
-    /// Those of one call.
+    /// Variables of one call.
     pub(super) own: Values,
 }
 
-/// What a value takes of the room beside its text.
+/// Budget that each variable costs in addition to its text.
 const ENTRY: usize = 64;
 
 impl Scope {
-    /// What every template of a workflow knows. Where two lists name a parameter, the first counts.
+    /// Creates the scope that all templates of a workflow share. If both lists define a parameter,
+    /// the first wins.
     pub(super) fn of_workflow(namespace: &str, lists: [&Value; 2], room: &mut Room) -> Self {
         let mut scope = Self::default();
         if !namespace.is_empty() {
             scope.set("workflow.namespace", Some(namespace.to_owned()));
         }
-        // What is said first is known to what comes after it.
+        // A parameter may reference earlier ones.
         let says = |it: &&Value| is_given(it) || it.get("default").is_some();
         for parameter in lists.into_iter().flat_map(parameters).filter(says) {
             let Some(name) = name_of(parameter) else {
@@ -59,7 +60,7 @@ impl Scope {
         }
     }
 
-    /// What a template knows: the workflow's own values, and those it is called with.
+    /// Returns the scope of a template: the workflow's variables and the arguments of the call.
     pub(super) fn inside(&self, template: &Value, given: &Value, room: &mut Room) -> Self {
         let mut inner = self.outside();
         let inputs = template.get("inputs").unwrap_or(&Value::Null);
@@ -83,8 +84,8 @@ impl Scope {
         inner
     }
 
-    /// What a template inside a step knows: all that is known there, and what it is called with.
-    /// Where both name a value and differ, nobody can tell which counts.
+    /// Returns the scope of an inline template: the variables of its step and the arguments of the
+    /// call. A variable that the two define differently is unknown.
     pub(super) fn inline(&self, inner: Self) -> Self {
         let mut both = self.clone();
         for (name, value) in inner.own {
@@ -94,7 +95,7 @@ impl Scope {
         both
     }
 
-    /// The same with one item of a list of copies.
+    /// Returns this scope with the variables of one loop item added.
     pub(super) fn with_item(&self, item: &Value, room: &mut Room) -> Self {
         let mut scope = self.clone();
         let text = |value: &Value| {
@@ -114,7 +115,7 @@ impl Scope {
         scope
     }
 
-    /// What is known everywhere in the workflow.
+    /// Returns a scope with only the workflow's variables.
     fn outside(&self) -> Self {
         Self {
             global: Rc::clone(&self.global),
@@ -127,7 +128,7 @@ impl Scope {
         self.own.insert(name.to_owned(), value);
     }
 
-    /// The value that a parameter has been given where it is written down.
+    /// Returns the `value` or `default` of a parameter; `None` if it is only known at run time.
     fn written(&self, parameter: &Value, room: &mut Room) -> Option<String> {
         let set = |key: &str| parameter.get(key).filter(|value| !value.is_null());
         if set("valueFrom").is_some() {
@@ -142,12 +143,12 @@ impl Scope {
         (!value.contains(UNTOLD)).then_some(value)
     }
 
-    /// The text with every name in double braces replaced by its value.
+    /// Replaces each `{{…}}` variable in a string with its value.
     pub(super) fn fill(&self, text: &str, room: &mut Room) -> String {
         let mut filled = String::new();
         let mut rest = text;
         while let Some((before, after)) = rest.split_once("{{") {
-            // What is not closed is no name.
+            // Unclosed braces are not a variable.
             let Some((name, behind)) = after.split_once("}}") else {
                 break;
             };
@@ -170,7 +171,7 @@ impl Scope {
         filled
     }
 
-    /// The value with all its texts filled.
+    /// Substitutes variables in all strings of a value.
     pub(super) fn fill_all(&self, value: &Value, room: &mut Room) -> Value {
         match value {
             Value::String(text) => Value::String(self.fill(text, room)),
@@ -192,7 +193,7 @@ fn input(name: &str) -> String {
     format!("inputs.parameters.{name}")
 }
 
-/// Whether a parameter comes with a value, or with the place of one.
+/// Returns true if a parameter has `value` or `valueFrom`.
 fn is_given(parameter: &Value) -> bool {
     let is_set = |key: &&str| parameter.get(*key).is_some_and(|value| !value.is_null());
     ["value", "valueFrom"].iter().any(is_set)
@@ -202,7 +203,7 @@ fn name_of(parameter: &Value) -> Option<&str> {
     parameter.get("name").and_then(Value::as_str)
 }
 
-/// The parameters of `arguments` or `inputs`.
+/// Returns the parameters of `arguments` or `inputs`.
 fn parameters(holder: &Value) -> impl Iterator<Item = &Value> {
     let list = holder.get("parameters").and_then(Value::as_array);
     list.into_iter().flatten()

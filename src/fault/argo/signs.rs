@@ -6,13 +6,13 @@ use crate::fault::labels::{PROGRAM_LABELS, declares_chaos};
 use crate::fault::litmus;
 use crate::object::{Field, Object};
 
-/// Words that give a workflow away.
+/// Substrings of names that suggest chaos.
 const SIGNS: &[&str] = &["chaos", "litmus"];
 
-/// Fields whose members have names that people chose.
+/// Fields whose items have user-chosen names.
 const NAMED: &[&str] = &["templates", "steps", "tasks"];
 
-/// Fields that name a template of another object.
+/// Fields that reference a template of another object.
 const REFERENCES: &[&str] = &["templateRef", "workflowTemplateRef"];
 
 /// Returns true if a label declares the workflow as chaos, or a step runs Litmus' launcher of experiments.
@@ -30,7 +30,7 @@ pub(super) fn is_declared(object: &Object, workflow: &Field<'_>) -> bool {
             .is_some_and(|it| names(it).iter().any(is_launcher))
 }
 
-/// Whether a name in the workflow, whose spec this is, is one of chaos.
+/// Returns true if a name in the workflow or in its spec suggests chaos.
 pub(super) fn is_suspicious(object: &Object, workflow: &Field<'_>) -> bool {
     let reference = object.reference();
     let metadata = object.root().get("metadata");
@@ -53,7 +53,7 @@ fn is_sign(word: &str) -> bool {
     SIGNS.iter().any(|sign| lower.contains(sign)) || litmus::is_fault(&lower)
 }
 
-/// The names of templates, steps and tasks, of what they refer to, and of images.
+/// Returns the names of templates, steps, tasks, referenced templates and images.
 fn names(spec: &Value) -> Vec<String> {
     let mut found = Vec::new();
     let mut pending = vec![(spec, false)];

@@ -1,9 +1,9 @@
-//! A workflow unfolded: each template as each caller calls it, wherever it stands, and how often it
-//! may run.
+//! Expands a workflow: each template once for each distinct call, in whichever object it is
+//! defined, with the number of times it may run.
 //!
-//! A template that nothing calls is unfolded as well: what is found in it is told early, and no form
-//! of a call that is not known here hides it. Steps that follow each other are taken together, for
-//! the chaos of one may outlast it.
+//! Templates without callers are expanded too, so their faults are reported early and an
+//! unrecognized form of call cannot hide them. Sequential steps are treated as concurrent, because
+//! the chaos of a step may outlast it.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -18,31 +18,31 @@ use super::scope::{Room, Scope, UNTOLD, Values};
 use crate::fault::{Overlap, Surroundings};
 use crate::object::{Field, Object};
 
-/// The most pieces that a workflow unfolds to.
+/// Maximum number of fragments that a workflow may expand to.
 const MOST_PIECES: usize = 2_000;
 
-/// The most text in all of them together.
+/// Maximum total size of the strings in all fragments.
 const MOST_TEXT: usize = 8 << 20;
 
-/// Something that is called and cannot be seen.
+/// A called template that cannot be resolved.
 pub(super) struct Missing {
     pub(super) path: String,
     pub(super) what: String,
 }
 
-/// A workflow unfolded.
+/// An expanded workflow.
 pub(super) struct Unfolded {
     pub(super) pieces: Vec<Piece>,
     pub(super) missing: Vec<Missing>,
-    /// How many of the pieces, the first, are specs without their templates.
+    /// Number of leading fragments that are workflow specs without their templates.
     pub(super) specs: usize,
-    /// The objects that have been looked into: whether of the whole cluster, and the name.
+    /// Cluster scope and name of each referenced object that was loaded.
     pub(super) uses: Vec<(bool, String)>,
-    /// Whether there is more than is looked through.
+    /// True if expansion stopped at a size limit.
     pub(super) too_large: bool,
 }
 
-/// Unfolds a workflow, whose spec this is.
+/// Expands a workflow with the given spec.
 pub(super) fn unfold(workflow: &Object, spec: &Field<'_>, surroundings: &Surroundings) -> Unfolded {
     let mut unfolding = Unfolding {
         shelf: Shelf::new(surroundings, workflow),
@@ -62,7 +62,7 @@ pub(super) fn unfold(workflow: &Object, spec: &Field<'_>, surroundings: &Surroun
     unfolding.finish()
 }
 
-/// A template as it is called: where it stands, and what is known there.
+/// Identity of an expanded template: library index, path and variables.
 type Key = (usize, String, Values);
 
 struct Unfolding<'a> {
@@ -75,7 +75,7 @@ struct Unfolding<'a> {
     room: Room,
     missing: Vec<Missing>,
     too_large: bool,
-    /// Whether the second piece is the rest of the workflow that this one is made from.
+    /// True if the second fragment is the spec that `workflowTemplateRef` references.
     has_base: bool,
 }
 
@@ -120,7 +120,8 @@ impl Unfolding<'_> {
         self.leftover(&places[0]);
     }
 
-    /// Everything of a spec but its templates. The first is where all begins.
+    /// Adds a spec without its templates as a fragment. The first one is the root of the call
+    /// graph.
     fn rest(&mut self, place: Place, spec: &Value) {
         let globals = self.globals.clone();
         let content = globals.fill_all(spec, &mut self.room);
@@ -135,7 +136,7 @@ impl Unfolding<'_> {
         self.follow(at, &calls);
     }
 
-    /// Starts the workflow. One without its entrypoint is refused by its controller.
+    /// Calls the entrypoint. The Argo controller rejects a workflow whose entrypoint is missing.
     fn start(&mut self, entry: &str, given: &Value) {
         let call = Call::of_workflow(given.clone());
         for at in self.same_workflow(0) {
@@ -147,8 +148,8 @@ impl Unfolding<'_> {
         }
     }
 
-    /// The pieces whose templates a call from this piece may name: a workflow and the one it is
-    /// made from count as one.
+    /// Returns the fragments whose templates this fragment can call by name. A workflow and its
+    /// `workflowTemplateRef` count as one.
     fn same_workflow(&self, from: usize) -> Vec<usize> {
         let both = usize::from(self.has_base);
         if from == 0 {
@@ -158,7 +159,7 @@ impl Unfolding<'_> {
         }
     }
 
-    /// The templates that nothing calls.
+    /// Expands the templates that have no caller.
     fn leftover(&mut self, own: &Place) {
         let library = self.shelf.library(own.library);
         for index in 0..library.map_or(0, |library| library.templates.len()) {
@@ -175,7 +176,7 @@ impl Unfolding<'_> {
         }
     }
 
-    /// Follows every call of every piece that has been reached.
+    /// Follows the calls of all pending fragments.
     fn work(&mut self) {
         while let Some(at) = self.pending.pop_front() {
             let Some(open) = self.pieces.get(at) else {
@@ -204,7 +205,7 @@ impl Unfolding<'_> {
         }
     }
 
-    /// What a call hands on is a piece of its own: a manifest may lie in it.
+    /// Adds the arguments of a call as a separate fragment, because they may contain a manifest.
     fn hand_on(&mut self, from: usize, call: &Call) {
         let place = self.pieces[from].place.clone();
         if call.arguments.is_null() {
@@ -223,7 +224,7 @@ impl Unfolding<'_> {
         self.edges.push((from, at, call.copies));
     }
 
-    /// A template of the same spec; any of them where only the run knows which.
+    /// Calls a template of the same spec, or all of them if the name is only known at run time.
     fn near(&mut self, from: usize, call: &Call, name: &str) {
         let untold = name.contains(UNTOLD);
         let mut found = Vec::new();
@@ -238,7 +239,8 @@ impl Unfolding<'_> {
         }
         if found.is_empty() {
             let path = format!("{}{}", self.pieces[from].place.chain, call.site);
-            let what = format!("there is no template \"{name}\", so what it does cannot be told");
+            let what =
+                format!("template \"{name}\" does not exist, so its effect cannot be determined");
             self.missing.push(Missing { path, what });
         }
         for at in found {
@@ -246,7 +248,7 @@ impl Unfolding<'_> {
         }
     }
 
-    /// A template of another object.
+    /// Calls a template of another object.
     fn far(&mut self, from: usize, call: &Call, reference: &Reference) {
         let at = format!("{}{}.templateRef", self.pieces[from].place.chain, call.site);
         let Some(library) = self.find(reference, at.clone()) else {
@@ -265,7 +267,7 @@ impl Unfolding<'_> {
             None => self.missing.push(Missing {
                 path: at,
                 what: format!(
-                    "{reference} has no template \"{}\", so what it does cannot be told",
+                    "{reference} has no template \"{}\", so its effect cannot be determined",
                     reference.template
                 ),
             }),
@@ -304,7 +306,7 @@ impl Unfolding<'_> {
         );
     }
 
-    /// Reaches the template of this number from a piece.
+    /// Calls the template at this index of a library.
     fn enter(&mut self, from: usize, call: &Call, (place, index): (Place, usize)) {
         let Some(library) = self.shelf.library(place.library) else {
             return;
@@ -335,7 +337,8 @@ impl Unfolding<'_> {
         );
     }
 
-    /// Reaches a template from a piece: anew, or once more.
+    /// Adds a call edge to a template, and expands the template unless it was already expanded with
+    /// the same variables.
     fn reach(&mut self, from: usize, copies: Overlap, open: Open) {
         let key = (
             open.place.library,
@@ -355,7 +358,7 @@ impl Unfolding<'_> {
         self.edges.push((from, at, copies));
     }
 
-    /// Whether there is no room for more, so that the workflow is too large.
+    /// Returns true if a size limit is reached, and marks the workflow as too large.
     fn is_full(&mut self) -> bool {
         self.too_large |= self.pieces.len() >= MOST_PIECES || self.room.0 == 0;
         self.too_large
@@ -366,7 +369,7 @@ impl Unfolding<'_> {
         self.pieces.len().saturating_sub(1)
     }
 
-    /// Names each piece and counts its runs.
+    /// Assigns each fragment its path and counts its runs.
     fn finish(self) -> Unfolded {
         let retries = self.pieces.iter().map(|open| runs::attempts(&open.content));
         let runs = runs::count(&retries.collect::<Vec<_>>(), &self.edges);
@@ -380,7 +383,7 @@ impl Unfolding<'_> {
     }
 }
 
-/// The two lists of arguments as one: what a workflow says itself comes first.
+/// Concatenates two sets of arguments, the workflow's own first.
 fn merged(lists: [&Value; 2]) -> Value {
     let list = |key: &str| {
         let items = lists.into_iter().filter_map(|it| it.get(key)?.as_array());
@@ -389,7 +392,7 @@ fn merged(lists: [&Value; 2]) -> Value {
     serde_json::json!({"parameters": list("parameters"), "artifacts": list("artifacts")})
 }
 
-/// A map without some of its members.
+/// Returns a copy of a map without the given keys.
 pub(super) fn without(value: &Value, keys: &[&str]) -> Value {
     let members = value.as_object().into_iter().flatten();
     let kept = members.filter(|(key, _)| !keys.contains(&key.as_str()));
@@ -413,7 +416,7 @@ mod tests {
             let workflow = Object::new(workflow).unwrap();
             unfold(&workflow, &workflow.spec(), Surroundings::NONE).too_large
         };
-        // The rest of the spec is a piece as well.
+        // The spec without its templates is also a fragment.
         assert!(!is_too_large(MOST_PIECES - 1));
         assert!(is_too_large(MOST_PIECES));
     }

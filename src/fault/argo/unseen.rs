@@ -1,11 +1,11 @@
-//! What a workflow of chaos applies, and what lies where nobody can see it.
+//! Finds what a chaos workflow applies or changes that cannot be inspected at admission.
 
 use serde_json::Value;
 
 use super::commands::{applies, url};
 use super::piece::Piece;
 
-/// Where an artifact comes from that does not stand in the workflow.
+/// Artifact sources whose content is not in the workflow.
 const ELSEWHERE: &[&str] = &[
     "artifactory",
     "azure",
@@ -19,10 +19,11 @@ const ELSEWHERE: &[&str] = &[
     "s3",
 ];
 
-/// The methods that only look.
+/// Read-only HTTP methods.
 const LOOKING: &[&str] = &["", "GET", "HEAD", "OPTIONS"];
 
-/// Parts of the names of a cluster, of the paths of its API server, and of those by which Patroni is told to do harm.
+/// URL segments that indicate in-cluster DNS names, API server paths, or disruptive Patroni
+/// endpoints.
 const INSIDE: &[&str] = &[
     "svc",
     "pod",
@@ -36,7 +37,7 @@ const INSIDE: &[&str] = &[
     "switchover",
 ];
 
-/// Places in a piece that hide what is applied, and why.
+/// Returns the path and a reason for each part of a fragment that hides what it applies.
 pub(super) fn unseen(piece: &Piece) -> Vec<(String, String)> {
     let (path, template) = (&piece.path, &piece.content);
     let mut found = Vec::new();
@@ -52,12 +53,12 @@ pub(super) fn unseen(piece: &Piece) -> Vec<(String, String)> {
         let key = ELSEWHERE.iter().find(|key| artifact.get(**key).is_some());
         if let (Some(key), true) = (key, applies(template)) {
             let place = format!("{path}.inputs.artifacts[{index}].{key}");
-            let what = "what this step applies is fetched when the workflow runs";
+            let what = "the manifests that this step applies are fetched when the workflow runs";
             found.push((place, what.to_owned()));
         }
     }
     if let Some(url) = url(template) {
-        let what = format!("what lies at {url} cannot be seen");
+        let what = format!("the content of {url} cannot be inspected");
         found.push((path.clone(), what));
     }
     found.extend(request(template).map(|what| (format!("{path}.http"), what)));
@@ -70,18 +71,18 @@ pub(super) fn unseen(piece: &Piece) -> Vec<(String, String)> {
     found.into_iter().map(end).collect()
 }
 
-/// A request that may change something in a cluster: by its API server, or by a server in it, as Patroni is told to switch
-/// over.
+/// Describes an HTTP template whose request may change the cluster, through the API server or an
+/// in-cluster server (a Patroni switchover, for example).
 fn request(template: &Value) -> Option<String> {
     let http = template.get("http")?;
     let text = |key: &str| http.get(key).and_then(Value::as_str).unwrap_or_default();
     let (method, url) = (text("method").to_ascii_uppercase(), text("url"));
     let changes = !LOOKING.contains(&method.as_str()) && !leads_outside(url);
-    changes.then(|| format!("what {method} {url} changes cannot be told"))
+    changes.then(|| format!("the effect of {method} {url} cannot be determined"))
 }
 
-/// Whether an address is like those of chats and pagers, which workflows tell how they went: HTTPS at its usual port, to a
-/// name that is written out and is not of a cluster.
+/// Returns true if a URL looks like a chat or paging service that workflows report their result to:
+/// HTTPS on the default port, with a literal host name that is not in-cluster.
 fn leads_outside(url: &str) -> bool {
     let url = url.to_ascii_lowercase();
     let Some(rest) = url.strip_prefix("https://") else {

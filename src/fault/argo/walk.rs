@@ -1,15 +1,15 @@
-//! Every text in a value, and where it stands.
+//! Lists the strings in a JSON value with their paths.
 
 use serde_json::Value;
 
-/// Every text in `value`, which stands at `path`.
+/// Returns every string in `value` with its path. `path` is the path of `value` itself.
 pub(super) fn texts<'a>(value: &'a Value, path: &str) -> Vec<(String, &'a str)> {
     let mut found = Vec::new();
     walk(value, path.to_owned(), &mut found);
     found
 }
 
-/// Goes no deeper than the parser that read the value has let it nest.
+/// Recursion is bounded by the nesting limit of the parser that read the value.
 fn walk<'a>(value: &'a Value, path: String, found: &mut Vec<(String, &'a str)>) {
     match value {
         Value::String(text) => found.push((path, text)),

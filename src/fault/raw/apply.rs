@@ -19,7 +19,7 @@ impl Call<'_> {
                 Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => object,
             };
             let group = object.reference().group.as_str();
-            // What has items is a list for a client, whatever its kind.
+            // kubectl treats any object with `items` as a list, whatever its kind.
             if PROGRAMS.contains(&group) || object.root().get("items").is_set() {
                 return None;
             }

@@ -1,4 +1,4 @@
-//! A call of kubectl: its words, and what its flags choose.
+//! Parses the arguments and flags of a kubectl call.
 
 use std::time::Duration;
 
@@ -8,7 +8,8 @@ use crate::fault::shell::is_literal;
 use crate::selector::LabelSelector;
 use crate::selector_text;
 
-/// Flags with a value that chooses what is hit, or where, or whether anything is, when, and how hard.
+/// Value flags that affect the targets, namespace, timing or intensity, or whether the call has any
+/// effect.
 const CHOOSING: &[(&str, &str)] = &[
     ("-n", "namespace"),
     ("--namespace", "namespace"),
@@ -24,7 +25,7 @@ const CHOOSING: &[(&str, &str)] = &[
     ("--timeout", "timeout"),
     ("--grace-period", "grace"),
 ];
-/// Flags with a value that chooses nothing.
+/// Value flags that do not affect the outcome.
 const VALUED: &[&str] = &[
     "--current-replicas",
     "--field-manager",
@@ -39,7 +40,7 @@ const VALUED: &[&str] = &[
     "-o",
     "-v",
 ];
-/// Flags with a value that choose another cluster, or another account than that of the pod.
+/// Value flags that select another cluster, or an identity other than the pod's ServiceAccount.
 const ELSEWHERE: &[&str] = &[
     "--cluster",
     "--context",
@@ -48,7 +49,7 @@ const ELSEWHERE: &[&str] = &[
     "--token",
     "--user",
 ];
-/// Flags without a value that choose nothing.
+/// Boolean flags that do not affect the outcome.
 const PLAIN: &[&str] = &[
     "--delete-emptydir-data",
     "--delete-local-data",
@@ -63,16 +64,17 @@ const PLAIN: &[&str] = &[
     "-R",
 ];
 
-/// Flags with which a command tells of changes for as long as it is let.
+/// Flags that make a command stream changes until it is stopped.
 const FOLLOWING: &[&str] = &["--follow", "--watch", "--watch-only", "-w"];
 
-/// How long `wait` waits where it does not say.
+/// Default timeout of `kubectl wait`.
 const WAIT: Duration = Duration::from_secs(30);
 
-/// The values of `--dry-run` with which nothing is done. It takes those of a switch too: `false` is no dry run.
+/// Values of `--dry-run` that make the call a no-op. The flag also accepts booleans, and `false` is
+/// not a dry run.
 const DRY: &[&str] = &["client", "server", "true"];
 
-/// Which pods count as hit when a command's selection cannot be followed exactly.
+/// Determines the pods that count as hit when a command's selection cannot be resolved exactly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reach {
     /// All that it may select: the worst case.
@@ -81,43 +83,46 @@ pub(super) enum Reach {
     Certain,
 }
 
-/// A call, its flags taken apart.
+/// A parsed kubectl call.
 pub(super) struct Call<'c> {
-    /// What is no flag.
+    /// Positional arguments.
     pub(super) words: Vec<String>,
-    /// In which namespaces.
+    /// Namespaces from `--namespace` or `--all-namespaces`, or else the default.
     pub(super) namespaces: Namespaces,
-    /// Of which labels.
+    /// Value of `--selector`.
     pub(super) selector: Option<LabelSelector>,
-    /// Of which fields.
+    /// Value of `--field-selector`.
     pub(super) fields: Option<String>,
-    /// Whether all there are of a kind are meant.
+    /// True if all objects of the kind are selected.
     pub(super) all: bool,
-    /// What is read from a file.
+    /// Value of `--filename`.
     pub(super) file: Option<String>,
-    /// What is changed.
+    /// Value of `--patch`.
     pub(super) patch: Option<String>,
-    /// How many pods are left.
+    /// Value of `--replicas`.
     pub(super) keeps: Option<u32>,
-    /// What becomes of the pods of an owner that is deleted.
+    /// Value of `--cascade`.
     pub(super) cascade: Option<String>,
-    /// How long it waits.
+    /// Value of `--timeout`.
     timeout: Option<String>,
-    /// How long pods have to stop.
+    /// Flags that set the grace period.
     pub(super) haste: Haste,
-    /// Whether nothing is done.
+    /// True for a dry run.
     pub(super) dry: bool,
-    /// Whether every flag is known.
+    /// True if every flag and its value was understood.
     pub(super) told: bool,
-    /// Which pods count as hit.
+    /// Determines which pods count as hit.
     pub(super) reach: Reach,
-    /// Where it stands.
+    /// Path of the field that contains the call.
     pub(super) field: &'c str,
 }
 
 impl<'c> Call<'c> {
-    /// Takes the words behind `kubectl` apart; `None` where a flag lacks its value, or where an unknown one may have
-    /// taken the word that looks like the command. In `namespace` is what names none, in any where that is empty.
+    /// Parses the arguments after `kubectl`. `namespace` is the default; if it is empty, any
+    /// namespace may be meant.
+    ///
+    /// Returns `None` if a flag lacks its value, or if an unknown flag may have consumed the
+    /// argument that looks like the subcommand.
     pub(super) fn read(namespace: &str, words: &[String], field: &'c str) -> Option<Self> {
         let mut call = Self {
             words: Vec::new(),
@@ -151,11 +156,11 @@ impl<'c> Call<'c> {
                 "--force" => call.haste.forces = value != Some("false"),
                 "--now" => call.haste.now = value != Some("false"),
                 _ if PLAIN.contains(&flag) => {}
-                // Of logs: those of the container before, and those to come. Neither takes a value.
+                // For `logs` these mean `--previous` and `--follow`, which take no value.
                 "-p" | "-f" if call.words.first().is_some_and(|verb| verb == "logs") => {}
-                // On its own it is the safe one.
+                // Without a value it is a dry run.
                 "--dry-run" if value.is_none() => call.dry = true,
-                // It never takes the next word.
+                // It never consumes the next argument.
                 "--cascade" => call.cascade = value.map(str::to_owned),
                 _ if !takes_value(flag) && value.is_none() && call.words.is_empty() => return None,
                 _ if !takes_value(flag) => call.told = false,
@@ -168,7 +173,7 @@ impl<'c> Call<'c> {
                 }
             }
         }
-        // A namespace that is named as well does not narrow it, wherever it stands.
+        // `--all-namespaces` overrides `--namespace` in either order.
         if everywhere {
             call.namespaces = Namespaces::All;
         }
@@ -180,7 +185,7 @@ impl<'c> Call<'c> {
             return is_idle(flag).then_some(());
         };
         match *what {
-            // Neither changes what is hit.
+            // Neither flag changes the targets.
             "timeout" => self.timeout = Some(value),
             "grace" if !is_resolved(&value) => {}
             _ if !is_resolved(&value) => return None,
@@ -198,17 +203,19 @@ impl<'c> Call<'c> {
     }
 }
 
-/// What flags say of the time that pods have to stop.
+/// Flags that set the grace period of pods.
 #[derive(Default)]
 pub(super) struct Haste {
-    /// So many; below zero it is the pods' own matter, as where nothing is said.
+    /// Value of `--grace-period`; `None` if unset or negative, so that the pod's own setting
+    /// applies.
     seconds: Option<u64>,
     now: bool,
     forces: bool,
 }
 
 impl Haste {
-    /// The time of pods that are deleted. Nothing but `--force` makes it none: a client turns any other 0 into 1.
+    /// Returns the grace period of `kubectl delete`. Only `--force` makes it zero: kubectl
+    /// otherwise turns 0 into 1.
     pub(super) fn of_deleted(&self) -> Option<Duration> {
         let said = self.seconds.or(self.now.then_some(1));
         let seconds = if self.forces {
@@ -219,13 +226,14 @@ impl Haste {
         seconds.map(Duration::from_secs)
     }
 
-    /// The time of pods that are drained from a node. There, `--force` only takes those without an owner along.
+    /// Returns the grace period of `kubectl drain`, for which `--force` only adds pods without an
+    /// owner.
     pub(super) fn of_drained(&self) -> Option<Duration> {
         self.seconds.map(Duration::from_secs)
     }
 }
 
-/// How long a command waits for something to become of others; `None` for as long as that takes.
+/// Returns how long a kubectl command may block; `None` if that has no bound.
 pub(super) fn waits(command: &[String]) -> Option<Duration> {
     let words = command.get(1..).unwrap_or_default();
     let Some(call) = Call::read("", words, "") else {
@@ -236,7 +244,7 @@ pub(super) fn waits(command: &[String]) -> Option<Duration> {
     let verb: Vec<&str> = call.words.iter().map(String::as_str).collect();
     match verb.as_slice() {
         ["wait", ..] => limit.unwrap_or(Some(WAIT)),
-        // Nothing is no limit here.
+        // Here a timeout of zero means no limit.
         ["rollout", "status", ..] => limit.flatten().filter(|it| !it.is_zero()),
         ["logs", ..] if has(&["-f"]) => None,
         _ => (!has(FOLLOWING)).then_some(Duration::ZERO),
@@ -247,17 +255,17 @@ fn takes_value(flag: &str) -> bool {
     is_idle(flag) || CHOOSING.iter().any(|row| row.0 == flag)
 }
 
-/// Whether the value of a flag says nothing of what is hit.
+/// Returns true for a value flag that does not affect the targets.
 fn is_idle(flag: &str) -> bool {
     VALUED.contains(&flag) || ELSEWHERE.contains(&flag)
 }
 
-/// Whether a word is a flag by which a client leaves the account of its pod.
+/// Returns true for a flag that makes kubectl use an identity other than the pod's ServiceAccount.
 pub(super) fn leads_elsewhere(word: &str) -> bool {
     ELSEWHERE.contains(&parted(word).0)
 }
 
-/// Returns true if a word is a flag that may select another cluster.
+/// Returns true for a flag that may select another cluster.
 pub(super) fn selects_cluster(word: &str) -> bool {
     leads_elsewhere(word) && !["--token", "--user"].contains(&parted(word).0)
 }
@@ -267,7 +275,7 @@ pub(super) fn is_resolved(word: &str) -> bool {
     is_literal(word) && !word.contains("$(")
 }
 
-/// A flag and the value that is written with it.
+/// Splits an argument into the flag and its attached value.
 fn parted(word: &str) -> (&str, Option<&str>) {
     if let Some((flag, value)) = word.split_once('=')
         && (flag.starts_with("--") || flag.len() == 2)
@@ -280,7 +288,7 @@ fn parted(word: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// Whether a word is a name, and nothing else.
+/// Returns true if a string is a literal object name.
 pub(super) fn is_name(text: &str) -> bool {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
     !text.is_empty() && text.chars().all(plain) && is_literal(text)

@@ -1,4 +1,4 @@
-//! A container: the script it runs, and its limits.
+//! Parses the command line of a container and reads its limits and privileges.
 
 use super::program::Program;
 use crate::fault::shell::{SHELLS, Script, basename};

@@ -1,4 +1,4 @@
-//! What the containers of a pod do: the worst case, and the part of it for which there is evidence.
+//! Faults of a pod's containers: the worst case, and the part of it for which there is evidence.
 
 use crate::fault::{Fault, Note};
 
@@ -16,7 +16,7 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    /// Faults that may happen.
+    /// Creates findings that have a worst case but no evidence.
     pub(super) fn possible(faults: Vec<Fault>) -> Self {
         Self {
             faults,
@@ -24,7 +24,7 @@ impl Findings {
         }
     }
 
-    /// Faults that may happen, and that count as evidence if `is_evidence`.
+    /// Creates findings whose faults also count as evidence if `is_evidence`.
     pub(super) fn new(faults: Vec<Fault>, is_evidence: bool) -> Self {
         Self {
             evidence: faults.iter().filter(|_| is_evidence).cloned().collect(),

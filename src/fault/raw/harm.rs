@@ -1,31 +1,31 @@
-//! What the rules of roles permit to do to databases.
+//! Classifies RBAC rules by the damage that they allow to databases.
 
 use std::fmt;
 
 use crate::fault::{Action, Effect, Permission};
 use crate::object::{Field, Object};
 
-/// The API group of roles.
+/// API group of RBAC.
 pub(super) const GROUP: &str = "rbac.authorization.k8s.io";
 
-/// What a right can do to databases, worst first.
+/// Damage that an RBAC permission allows to databases, worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Harm {
-    /// It is, or gives itself, the right to anything.
+    /// Grants every permission, directly or through escalation.
     Anything,
-    /// Data, or who may read it.
+    /// Affects data or access to it.
     Data,
-    /// Nodes, and all that runs there.
+    /// Affects nodes and everything that runs on them.
     Nodes,
-    /// Pods.
+    /// Affects pods.
     Pods,
-    /// What leads to pods.
+    /// Affects traffic to pods.
     Network,
-    /// Nothing.
+    /// Harmless.
     None,
 }
 
-/// A verb on a resource, and what can be done by it.
+/// A verb on a resource, with its risk.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Permitted {
     pub(super) harm: Harm,
@@ -34,7 +34,7 @@ pub(super) struct Permitted {
 }
 
 impl Permitted {
-    /// Whether it is about the pods themselves, so that a name is the name of a pod.
+    /// Returns true if `resourceNames` of this resource are pod names.
     pub(super) fn is_of_pods(&self) -> bool {
         ["pods", "pods/eviction"].contains(&self.resource.as_str())
     }
@@ -51,7 +51,7 @@ impl fmt::Display for Permitted {
     }
 }
 
-/// What writing to a resource can do.
+/// Risk of a set of verbs on a set of resources.
 struct Row {
     group: &'static str,
     resources: &'static [&'static str],
@@ -73,7 +73,7 @@ const fn row(
     }
 }
 
-/// Verbs that only look.
+/// Read-only verbs.
 const READING: &[&str] = &["get", "list", "watch"];
 const ANY: &[&str] = &["*"];
 const WRITING: &[&str] = &["create", "update", "patch", "delete", "deletecollection"];
@@ -87,13 +87,14 @@ const SCALES: &[&str] = &[
     "statefulsets/scale",
 ];
 
-/// What can be done by which right. Whoever starts a program chooses its account, what it mounts and
-/// where it runs, and so may do anything. Writing to what is not listed may damage data.
+/// Risk of each known permission. A user who can create a workload chooses its ServiceAccount,
+/// volumes and node, and so can do anything. Writing to a resource that is not in this table may
+/// damage data.
 const ROWS: &[Row] = &[
     row("", &["pods"], MAKING, Harm::Anything),
     row("", &["pods"], TAKING, Harm::Pods),
     row("", &["pods/eviction"], &["create"], Harm::Pods),
-    // By the older protocol, these are asked for with the verb of a reader.
+    // With the older protocol, these are requested with a read verb.
     row(
         "",
         &[
@@ -174,17 +175,17 @@ const ROWS: &[Row] = &[
     row("litmuschaos.io", ANY, WRITING, Harm::None),
 ];
 
-/// A rule of a role.
+/// A rule of a Role or ClusterRole.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Rule {
     groups: Vec<String>,
     resources: Vec<String>,
     verbs: Vec<String>,
-    /// Of these names alone, where there are any.
+    /// `resourceNames`; if empty, the rule applies to all objects.
     pub(super) names: Vec<String>,
 }
 
-/// The rule that permits everything.
+/// Returns a rule that permits everything.
 pub(super) fn everything() -> Vec<Rule> {
     let all = || vec!["*".to_owned()];
     vec![Rule {
@@ -195,7 +196,7 @@ pub(super) fn everything() -> Vec<Rule> {
     }]
 }
 
-/// The rules of a role as it is written; everything where they cannot be read.
+/// Returns the rules of a role, without aggregation. Malformed rules permit everything.
 pub(super) fn rules(role: &Object) -> Vec<Rule> {
     let rules = role.root().get("rules");
     let read = |rule: &Field<'_>| -> Option<Rule> {
@@ -225,7 +226,7 @@ impl Rule {
             && (has(&self.resources, &permission.resource) || on_any_resource)
     }
 
-    /// What the rule can do: the worst of each verb on each resource.
+    /// Returns the worst risk of each verb on each resource, omitting the harmless ones.
     pub(super) fn harms(&self) -> Vec<Permitted> {
         let mut found = Vec::new();
         for group in &self.groups {
@@ -243,7 +244,7 @@ impl Rule {
     }
 
     fn harm(&self, group: &str, resource: &str, verb: &str) -> Harm {
-        // What has no name yet cannot be asked for by name.
+        // These requests carry no object name, so `resourceNames` never matches them.
         let unnamed = verb == "create" && !resource.contains('/') || verb == "deletecollection";
         if unnamed && !self.names.is_empty() {
             return Harm::None;
@@ -256,7 +257,8 @@ impl Rule {
         let done = listed().filter(|row| row.verbs.iter().any(|it| fits(it, verb)));
         let worst = done.map(|row| row.harm).min().unwrap_or(Harm::None);
         let writes = !READING.contains(&verb);
-        // Among everything there are the resources of databases, and what is not listed may be one.
+        // A wildcard includes the resources of databases, and a resource missing from the table may
+        // be one.
         let whole = |row: &Row| row.group == group && row.resources == ANY;
         let told = listed().any(whole) || (resource != "*" && listed().next().is_some());
         if writes && !told {
@@ -267,12 +269,12 @@ impl Rule {
     }
 }
 
-/// Whether what a table and a rule say can be the same.
+/// Returns true if a table entry and a rule entry match. Either may be `*`.
 fn fits(row: &str, rule: &str) -> bool {
     row == rule || row == "*" || rule == "*"
 }
 
-/// The same of resources, of which a rule may name a part for all: `*/scale`, `pods/*`.
+/// Matches resources, where a rule may also use a wildcard for one part: `*/scale`, `pods/*`.
 fn resource_fits(row: &str, rule: &str) -> bool {
     if fits(row, rule) {
         return true;
@@ -284,7 +286,7 @@ fn resource_fits(row: &str, rule: &str) -> bool {
 }
 
 impl Harm {
-    /// As a fault.
+    /// Returns the action and effect of the corresponding fault.
     pub(super) fn kind(self) -> (Action, Effect) {
         match self {
             Self::Anything | Self::Data | Self::None => (Action::ArbitraryCode, Effect::Corrupting),

@@ -1,6 +1,6 @@
 //! Resource names as kubectl accepts them.
 
-/// Kinds as they are written, and what they are.
+/// Resource names and their aliases, with the kind that each refers to.
 const KINDS: &[(&[&str], Kind)] = &[
     (&["all"], Kind::Everything),
     (&["pod", "pods", "po"], Kind::Pod),
@@ -34,26 +34,26 @@ const KINDS: &[(&[&str], Kind)] = &[
     ),
 ];
 
-/// What is deleted with an object of a kind.
+/// Resource kinds, grouped by what deleting an object removes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// What runs, and what makes it run.
+    /// `all`: pods and the workloads that own them.
     Everything,
     Pod,
-    /// The pods of an owner of this kind.
+    /// A workload of this kind, with its pods.
     Workload(&'static str),
     Namespace,
     Node,
     Claim,
     NetworkPolicy,
-    /// Nothing that serves.
+    /// A kind whose deletion affects no serving pod.
     Nothing,
 }
 
 /// Versions and API groups with which those names may be qualified. `nodes.longhorn.io` are not Nodes.
 const QUALIFIERS: &[&str] = &["", "apps", "batch", "networking.k8s.io"];
 
-/// Returns the kind that a resource name stands for.
+/// Returns the kind that a resource name refers to.
 pub(super) fn kind_of(word: &str) -> Option<Kind> {
     let word = word.to_ascii_lowercase();
     let (name, qualifier) = word.split_once('.').unwrap_or((&word, ""));
@@ -66,7 +66,7 @@ pub(super) fn kind_of(word: &str) -> Option<Kind> {
     row.filter(|_| QUALIFIERS.contains(&group)).map(|row| row.1)
 }
 
-/// Returns true if a resource name stands for CRDs.
+/// Returns true if a resource name refers to CRDs.
 pub(super) fn is_crd(word: &str) -> bool {
     let name = word
         .split('.')

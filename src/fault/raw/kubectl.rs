@@ -1,4 +1,4 @@
-//! Commands of kubectl: what they do, word by word.
+//! Derives the faults of kubectl commands from their arguments.
 
 use super::call::{Call, Reach, is_name, is_resolved};
 use super::fault;
@@ -11,12 +11,12 @@ use crate::fault::{
 };
 use crate::selector::Operator;
 
-/// Commands that take nothing away.
+/// Subcommands that disrupt nothing.
 const HARMLESS: &[&str] = &[
     "api-resources",
     "api-versions",
     "cluster-info",
-    // It moves nobody.
+    // Cordoning evicts no pods.
     "cordon",
     "describe",
     "diff",
@@ -30,7 +30,7 @@ const HARMLESS: &[&str] = &[
     "wait",
 ];
 
-/// Selections of pods that have ended, with which nothing is lost.
+/// Field selectors for terminated pods, which are safe to delete.
 const ENDED: &[&str] = &["status.phase=Failed", "status.phase=Succeeded"];
 
 /// A resource as written, and the names of its objects unless flags select them.
@@ -41,7 +41,8 @@ const DAMAGE: (Action, Effect) = (Action::VolumeLoss, Effect::Corrupting);
 const SCALE: (Action, Effect) = (Action::Scale, Effect::Down);
 const DRAIN: (Action, Effect) = (Action::NodeDrain, Effect::Down);
 
-/// What a command does that is given in a namespace; `None` where it may do something else.
+/// Returns the faults of a command whose default namespace is `namespace`; `None` if its effect
+/// cannot be determined.
 pub(super) fn read(
     namespace: &str,
     command: &Command,
@@ -56,7 +57,7 @@ pub(super) fn read(
     if reach == Reach::Possible && resolved().count() < arguments.len() {
         let is_resolved = |word: &String| resolved().any(|it| it == word);
         let is_harmless = match call.words.as_slice() {
-            // Further words can only be more names, unless they bring their own kinds.
+            // Further arguments can only be more names, unless they specify their own kinds.
             [verb, kind, ..] if verb == "delete" => {
                 is_resolved(kind)
                     && !kind.contains(['/', ','])
@@ -82,7 +83,7 @@ pub(super) fn read(
         | ["auth", "can-i" | "whoami", ..]
         | ["config", "view" | "current-context" | "get-contexts", ..] => Some(Vec::new()),
         ["rollout", "restart", rest @ ..] => {
-            // Without a name, all there are of the kind.
+            // Without a name, all workloads of the kind are restarted.
             call.all = matches!(rest, [kind] if !kind.contains('/'));
             call.restarted(rest)
         }
@@ -109,7 +110,7 @@ impl Call<'_> {
         fault(self.field, kind, aim, lifetime)
     }
 
-    /// `TYPE NAME...`, `TYPE/NAME...`, `TYPE,TYPE`.
+    /// Returns the faults of `delete` with `TYPE NAME...`, `TYPE/NAME...` or `TYPE,TYPE`.
     fn delete(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let objects = self.objects(words)?;
         let mut faults = Vec::new();
@@ -185,11 +186,11 @@ impl Call<'_> {
     }
 
     fn deleted(&self, kind: Kind, names: Option<Vec<String>>) -> Option<Vec<Fault>> {
-        // Pods that go because something else is deleted have their own time to stop.
+        // Pods that are deleted along with another object keep their own grace period.
         let is_direct = [Kind::Pod, Kind::Everything].contains(&kind);
         let (query, kind, lifetime) = match kind {
             Kind::Nothing => return Some(Vec::new()),
-            // What is told of other policies it may take away is what they let in.
+            // Deleting any other NetworkPolicy may cut off the traffic that it allowed.
             Kind::NetworkPolicy => return self.ends_chaos().then(Vec::new),
             Kind::Node => {
                 let names: Vec<String> = names.unwrap_or_default();
@@ -248,18 +249,19 @@ impl Call<'_> {
         })
     }
 
-    /// Whether only pods are chosen that have ended. Any other field may choose all.
+    /// Returns true if the field selector matches only terminated pods. Any other field may match
+    /// all pods.
     fn spares_what_runs(&self) -> bool {
         let mut fields = self.fields.iter().flat_map(|text| text.split(','));
         fields.any(|field| ENDED.contains(&field.replace("==", "=").as_str()))
     }
 
-    /// Whether the pods of an owner stay when that is deleted, as before it is made anew.
+    /// Returns true if deleting an owner orphans its pods, as is done before recreating it.
     fn leaves_pods(&self) -> bool {
         matches!(self.cascade.as_deref(), Some("orphan" | "false"))
     }
 
-    /// Whether it takes away what chaos has left, by the labels of that.
+    /// Returns true if the selector uses only chaos labels, so that the call cleans up after chaos.
     fn ends_chaos(&self) -> bool {
         let requirements = self.selector.iter().flat_map(|it| &it.requirements);
         requirements.clone().count() > 0
@@ -268,19 +270,19 @@ impl Call<'_> {
                 .all(|it| POLICY_LABELS.contains(&it.key.as_str()))
     }
 
-    /// The pods of workloads that are restarted.
+    /// Returns the faults of `rollout restart`.
     fn restarted(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let hit = |pods: PodQuery| self.hits(pods, KILL, Lifetime::Instant);
         Some(self.workloads(words)?.into_iter().map(hit).collect())
     }
 
-    /// The pods of workloads that are too many when these are scaled.
+    /// Returns the faults of `scale`, which hit the pods above the new replica count.
     fn scaled(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let hit = |pods: PodQuery| self.hits(above(pods, self.keeps), SCALE, Lifetime::Forever);
         Some(self.workloads(words)?.into_iter().map(hit).collect())
     }
 
-    /// The pods of workloads that are patched: those that are replaced, and those that are too many.
+    /// Returns the faults of `patch`, which hit the pods that are replaced or scaled away.
     fn patched(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let patch = Patch::read(self.patch.as_deref()?)?;
         let mut faults = Vec::new();
@@ -295,7 +297,8 @@ impl Call<'_> {
         Some(faults)
     }
 
-    /// The pods of each of the workloads that words name; `None` where one of them is something else.
+    /// Returns the pods of each workload in the arguments; `None` if any argument is not a
+    /// workload.
     fn workloads(&self, words: &[&str]) -> Option<Vec<PodQuery>> {
         let pods = |(of, names): Named<'_>| match kind_of(of)? {
             Kind::Workload(of) => self.owned(of, names),
@@ -310,7 +313,8 @@ impl Call<'_> {
         self.objects(words)?.into_iter().map(pods).collect()
     }
 
-    /// The objects that words name, with their names; without, all that the flags choose.
+    /// Returns the resources in the arguments, each with its object names, or without names if
+    /// flags select the objects.
     fn objects<'w>(&self, words: &[&'w str]) -> Option<Vec<Named<'w>>> {
         if self.file.is_some() {
             return None;
@@ -357,7 +361,7 @@ impl Call<'_> {
         Some(vec![fault(self.field, kind, aim, Lifetime::Forever)])
     }
 
-    /// Nodes from which all pods are evicted.
+    /// Returns the faults of `drain`, which evicts all pods from the nodes.
     fn drained(&self, names: &[&str]) -> Option<Vec<Fault>> {
         let mut faults = self.nodes(names, DRAIN)?;
         for fault in &mut faults {
@@ -366,7 +370,8 @@ impl Call<'_> {
         Some(faults)
     }
 
-    /// Nodes, and behind them the taints: one that ends in `-` is taken away.
+    /// Returns the faults of `taint`. The arguments are nodes followed by taints; a trailing `-`
+    /// removes a taint.
     fn taint(&self, words: &[&str]) -> Option<Vec<Fault>> {
         let is_taint = |word: &&&str| word.contains([':', '=']) || word.ends_with('-');
         let taints: Vec<&&str> = words.iter().filter(is_taint).collect();
@@ -374,7 +379,7 @@ impl Call<'_> {
         if taints.is_empty() {
             return None;
         }
-        // Any other keeps pods from coming, and moves nobody.
+        // Other taints only affect scheduling and evict no pods.
         let evicts = taints.iter().any(|it| it.ends_with(":NoExecute"));
         if evicts {
             self.nodes(&nodes, DRAIN)
@@ -384,7 +389,8 @@ impl Call<'_> {
     }
 }
 
-/// Of the pods of workloads, those above the number that each keeps; all where that is not told.
+/// Narrows a query for the pods of workloads to those above `replicas` in each; all pods if
+/// `replicas` is unknown.
 fn above(pods: PodQuery, keeps: Option<u32>) -> PodQuery {
     let owner = pods.owner.map(|it| OwnerQuery {
         scaled: Some(Scaling {

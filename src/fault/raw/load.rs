@@ -1,4 +1,4 @@
-//! Programs that load the node they run on.
+//! Reads stress tools that put load on their node.
 
 use super::container::{Container, has_command, mentions, words};
 use super::findings::Findings;
@@ -10,7 +10,7 @@ use crate::fault::workload::image;
 use crate::fault::{Action, Aim, Effect, Fault, Intensity, Overlap, Unreadable};
 use crate::object::Field;
 
-/// Programs whose only purpose is load, with the options that limit their time.
+/// Stress tools, each with the options that limit its duration.
 const STRESSORS: &[(&str, &[&str])] = &[
     ("fio", &["--runtime"]),
     ("stress", &["--timeout", "-t"]),
@@ -18,24 +18,24 @@ const STRESSORS: &[(&str, &[&str])] = &[
     ("sysbench", &["--time", "--max-time"]),
 ];
 
-/// Those whose name is no word of another language.
+/// Stress tools whose names are not also ordinary words in other languages.
 const UNMISTAKABLE: &[&str] = &["stress-ng", "sysbench"];
 
-/// Those that also serve as benchmarks, and so do not declare chaos.
+/// Stress tools that also serve as benchmarks, and so do not declare chaos.
 const BENCHMARKS: &[&str] = &["fio", "sysbench"];
 
-/// What a program loads, by its options.
+/// A kind of load and the options that request it.
 struct Load {
     options: &'static [&'static str],
-    /// The option that says how much.
+    /// Option that sets the amount of load.
     amount: &'static str,
     effect: Effect,
-    /// A limit on this resource leaves the neighbours theirs.
+    /// Resource whose limit protects the other pods on the node.
     resource: &'static str,
     set: fn(&mut Intensity, u32),
 }
 
-/// How much of a processor each worker takes.
+/// Option that sets the CPU percentage of each worker.
 const CPU_LOAD: &str = "--cpu-load";
 
 const LOADS: &[Load] = &[
@@ -119,7 +119,7 @@ fn has_limits(program: &Program<'_>, container: &Field<'_>) -> bool {
     resources.any(|resource| program.is_bounded(container, resource))
 }
 
-/// The loads that a command makes.
+/// Returns the faults of a stress command.
 pub(super) fn loads(
     program: &Program<'_>,
     container: &Field<'_>,
@@ -127,7 +127,7 @@ pub(super) fn loads(
 ) -> Result<Vec<Fault>, Unreadable> {
     let words = &command.words;
     let found: Vec<&Load> = LOADS.iter().filter(|load| load.is_asked(words)).collect();
-    // Options that nobody knows may load anything.
+    // Unrecognized options may load any resource.
     let is_assumed = found.is_empty();
     let loads = if is_assumed {
         LOADS.iter().collect()
@@ -143,7 +143,7 @@ pub(super) fn loads(
             || is_assumed && has_limits(program, container);
         Fault {
             action: Action::NodeStress,
-            // What takes more than its limit goes down itself, and its neighbours are slowed.
+            // A container that exceeds its limit only takes itself down, and slows the other pods.
             effect: if bounded {
                 Effect::Degraded
             } else {
@@ -212,28 +212,28 @@ fn is_sql_client(command: &Command) -> bool {
     command.program().ends_with("sysbench") && command.words.iter().any(is_sql)
 }
 
-/// Whether a program makes load and nothing else.
+/// Returns true if a program is a stress tool.
 pub(super) fn is_stressor(program: &str) -> bool {
     STRESSORS.iter().any(|row| row.0 == program)
 }
 
-/// Whether an image is of such a program: named like it, or ending so.
+/// Returns true if an image is named after a stress tool, or ends in `-` and such a name.
 pub(super) fn is_stressor_image(image: &str) -> bool {
     let ends = |name: &str| image.strip_suffix(name).is_some_and(|it| it.ends_with('-'));
     STRESSORS.iter().any(|row| image == row.0 || ends(row.0))
 }
 
-/// The limit that the command sets itself, in seconds.
+/// Returns the command's own time limit, in seconds.
 fn limit(command: &Command) -> Option<u64> {
     let row = STRESSORS.iter().find(|row| row.0 == command.program());
-    // An image says what it runs by its name alone.
+    // If only the image name identifies the tool, assume the options of stress-ng.
     let options = row.map_or(STRESSORS[2].1, |row| row.1);
     let own = option(&command.words, options).and_then(seconds);
     let outer = command.limit.as_deref().and_then(seconds);
     [own, outer].into_iter().flatten().min()
 }
 
-/// The value of an option, as `--name value` or `--name=value`.
+/// Returns the value of an option written as `--name value` or `--name=value`.
 fn option<'a>(words: &'a [String], names: &[&str]) -> Option<&'a str> {
     words
         .iter()
@@ -255,7 +255,8 @@ impl Load {
         })
     }
 
-    /// The percentage that is asked for. An amount without a percentage may be all there is.
+    /// Returns the requested percentage. An absolute amount may be the entire resource, so it
+    /// counts as 100.
     fn percent(&self, words: &[String]) -> u32 {
         let text = option(words, &[self.amount]);
         let number = |text: &str| text.trim_end_matches('%').parse::<u32>().ok();
@@ -264,7 +265,8 @@ impl Load {
         if self.amount != CPU_LOAD {
             return percent;
         }
-        // 0 is one for each processor of the node. Without the option others load it, and in full.
+        // 0 means one worker for each CPU of the node. Without the option, other stressors load the
+        // CPU fully.
         let workers = option(words, &["--cpu", "-c"]).and_then(number);
         cpu_load(workers.map_or(u32::MAX, |it| it.max(1)), percent)
     }

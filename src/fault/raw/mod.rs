@@ -1,8 +1,8 @@
-//! Chaos made with nothing but Kubernetes: NetworkPolicies, and programs in Jobs, CronJobs, Pods and
-//! workloads.
+//! Reads chaos that uses only built-in Kubernetes kinds: NetworkPolicies, and containers of Jobs,
+//! CronJobs, Pods and other workloads.
 //!
-//! Without a label or a program that gives it away, such an object looks like any other. What can be
-//! told of it by its effect on databases is judged by that; the rest is none of ours.
+//! Without a chaos label or a recognized command, such an object looks like any other. It is then
+//! judged by its known effect on databases, and anything else is out of scope.
 
 mod apply;
 mod call;
@@ -46,7 +46,7 @@ pub(crate) fn is_marked(object: &Object) -> bool {
         || TEMPLATE_METADATA.into_iter().any(declares)
 }
 
-/// A fault at `field`, which selects its victims when it runs.
+/// Creates a fault at `field` that selects its targets when it runs.
 fn fault(field: &str, (action, effect): (Action, Effect), aim: Aim, lifetime: Lifetime) -> Fault {
     Fault {
         action,

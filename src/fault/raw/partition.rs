@@ -1,4 +1,5 @@
-//! Partitions: NetworkPolicies, and the policies of networks that are not understood.
+//! Reads network partitions: NetworkPolicies, and the unsupported policies of network plugins and
+//! service meshes.
 
 use crate::fault::labels::{POLICY_LABELS, declares_chaos};
 use crate::fault::workload::experiment;
@@ -8,14 +9,14 @@ use crate::fault::{
 };
 use crate::object::Object;
 
-/// Whom a policy that says nothing of chaos may cut off, and what that does to a member.
+/// Peers that a NetworkPolicy without a chaos label may cut off, and the effect on a member.
 const TIES: &[(Ties, Effect)] = &[
     (Ties::Vital, Effect::Isolated),
     (Ties::Helpful, Effect::Degraded),
 ];
 
-/// Reads a NetworkPolicy. Of one that says it is chaos, rules are not weighed: whoever it selects is
-/// cut off. Any other is judged by whom it newly cuts off.
+/// Reads a NetworkPolicy. If it declares itself as chaos, its rules are ignored and every pod that
+/// it selects counts as isolated. Any other policy is judged by the peers that it newly cuts off.
 pub(in crate::fault) fn read_policy(object: &Object, surroundings: &Surroundings) -> Reading {
     if litmus::owns(object, surroundings) {
         return Ok(None);
@@ -30,11 +31,13 @@ pub(in crate::fault) fn read_policy(object: &Object, surroundings: &Surroundings
     Ok(Some(undeclared(object, &policy)))
 }
 
-/// Reads a NetworkPolicy that was changed and shuts nobody out: whom it selects no longer may have been let in by nothing
-/// else. A new one lets in, and any that shuts out is read as a whole.
+/// Reads an updated NetworkPolicy that blocks nothing. Pods that it no longer selects may have had
+/// no other policy that allows their traffic. A newly created policy of this sort only allows
+/// traffic, and one that blocks traffic is read in full by `read_policy`.
 ///
 /// # Errors
-/// When a field has the wrong type, or says what no NetworkPolicy may say.
+///
+/// Returns an error if a field has the wrong type or a value that is invalid in a NetworkPolicy.
 pub fn read_opened(object: &Object) -> Reading {
     if !object.is("networking.k8s.io", "NetworkPolicy") {
         return Ok(None);
@@ -43,7 +46,7 @@ pub fn read_opened(object: &Object) -> Reading {
     Ok((!policy.isolates()).then(|| undeclared(object, &policy)))
 }
 
-/// What a policy does that says nothing of chaos.
+/// Returns the experiment of a policy that does not declare itself as chaos.
 fn undeclared(object: &Object, policy: &NetworkPolicy) -> Experiment {
     let fault = |(ties, effect): &(Ties, Effect)| {
         let isolation = Isolation {
@@ -81,20 +84,21 @@ fn fault(object: &Object, effect: Effect, aim: Aim) -> Fault {
         lifetime: Lifetime::Forever,
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),
-        // Nothing in a NetworkPolicy ends it.
+        // A NetworkPolicy has no field that limits its duration.
         duration_field: field.clone(),
         field,
         later: true,
     }
 }
 
-/// Reads a policy of a network plugin or a mesh, which may cut traffic as a NetworkPolicy does. What
-/// it selects is not understood, so that one which says that it is chaos is refused.
+/// Reads a policy of a network plugin or service mesh, which can block traffic like a
+/// NetworkPolicy. Its selectors are not supported, so it is rejected if it declares itself as
+/// chaos.
 pub(in crate::fault) fn read_foreign(object: &Object) -> Reading {
     if !marked(object) {
         return Ok(None);
     }
-    let expected = "a NetworkPolicy, or a NetworkChaos, of which it is known whom they reach";
+    let expected = "a NetworkPolicy or a NetworkChaos, whose targets can be determined";
     Err(object.root().get("kind").unreadable(expected))
 }
 

@@ -1,26 +1,26 @@
-//! Patches of workloads, as kubectl takes them: what they make of the pods.
+//! Determines how a `kubectl patch` of a workload affects its pods.
 
 use serde_json::Value;
 
 use crate::yaml;
 
-/// What of a workload's spec takes its pods away and makes others. The rest moves none.
+/// Fields of a workload spec whose change replaces the pods. Other fields replace none.
 const REPLACING: &[&str] = &["ordinals", "template"];
 
-/// The operation of a list of changes that changes nothing.
+/// JSON Patch operation that changes nothing.
 const TEST: &str = "test";
 
-/// What a patch makes of the pods of a workload.
+/// Effect of a patch on the pods of a workload.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Patch {
-    /// How many it leaves, where it says so.
+    /// New replica count, if the patch sets one.
     pub(super) keeps: Option<u32>,
-    /// Whether each is replaced.
+    /// True if every pod is replaced.
     pub(super) replaces: bool,
 }
 
 impl Patch {
-    /// Reads a patch: a part of the workload, or a list of changes. `None` where it is neither.
+    /// Parses a merge patch or a JSON Patch. Returns `None` if the string is neither.
     pub(super) fn read(text: &str) -> Option<Self> {
         let document = yaml::read(text, yaml::LARGEST).into_iter().next()?;
         let mut patch = Self::default();
@@ -52,7 +52,7 @@ impl Patch {
         Some(())
     }
 
-    /// Takes note of a field of the spec. A number of pods that cannot be read may be none.
+    /// Records a change to a spec field. An invalid replica count is treated as zero.
     fn set(&mut self, key: &str, value: &Value) {
         if key == "replicas" {
             let keeps = value.as_u64().and_then(|it| u32::try_from(it).ok());

@@ -1,4 +1,4 @@
-//! Where pods are placed: the nodes that a scheduler may choose for them.
+//! Determines the nodes on which a workload's pods may be scheduled.
 
 use super::program::Program;
 use crate::fault::{Listing, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable};
@@ -8,13 +8,12 @@ use crate::selector::{LabelSelector, Operator, Requirement, expressions};
 const HOSTNAME: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
-/// The nodes that the pods may be placed on. What narrows the choice in a way that is not understood
-/// is left out, so that there are more of them rather than fewer: taints, and rules that keep pods
-/// apart.
+/// Returns the nodes on which the pods may be scheduled. Unsupported constraints (taints and
+/// anti-affinity) are ignored, so the result is a superset.
 pub(super) fn nodes(program: &Program<'_>) -> Result<NodeTarget, Unreadable> {
     let name = program.pod.get("nodeName");
     let (nodes, hosting) = match name.text()? {
-        // No scheduler is asked.
+        // `nodeName` bypasses the scheduler.
         Some(name) if !name.is_empty() => (Some(named(vec![name.to_owned()])), None),
         Some(_) | None => (chosen(program)?, hosting(program)?),
     };
@@ -44,13 +43,13 @@ fn named(names: Vec<String>) -> NodeQuery {
     }
 }
 
-/// By the labels that a node must have; any node where none must.
+/// Returns the nodes allowed by `nodeSelector` and node affinity; `None` if any node is allowed.
 fn chosen(program: &Program<'_>) -> Result<Option<NodeQuery>, Unreadable> {
     let selector = program.pod.get("nodeSelector").text_map()?;
     let mut labels = LabelSelector::equalities(&selector.unwrap_or_default());
     let affinity = program.pod.get("affinity").get("nodeAffinity");
     let terms = affinity.get(REQUIRED).get("nodeSelectorTerms").items()?;
-    // One of several terms suffices: together they narrow the choice in no way that labels can say.
+    // Terms are ORed, which a label selector cannot express, so only a single term is used.
     if let [term] = &terms[..] {
         let names = field_names(&term.get("matchFields"))?;
         if let Some(names) = names {
@@ -64,7 +63,7 @@ fn chosen(program: &Program<'_>) -> Result<Option<NodeQuery>, Unreadable> {
     }))
 }
 
-/// The requirements on labels, but for those that compare numbers.
+/// Returns the label requirements of a term, except the numeric `Gt` and `Lt`.
 fn requirements(term: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
     let all = term.get("matchExpressions");
     let mut found = Vec::new();
@@ -78,7 +77,7 @@ fn requirements(term: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
     Ok(found)
 }
 
-/// The names of nodes that the fields of a term must have; `None` where they say something else.
+/// Returns the node names that `matchFields` requires; `None` if it specifies anything else.
 fn field_names(fields: &Field<'_>) -> Result<Option<Vec<String>>, Unreadable> {
     let fields = fields.items()?;
     let [field] = &fields[..] else {
@@ -90,7 +89,7 @@ fn field_names(fields: &Field<'_>) -> Result<Option<Vec<String>>, Unreadable> {
     Ok(values.filter(|_| by_name && is_in))
 }
 
-/// The pods beside which the scheduler has to place these.
+/// Returns the pods with which pod affinity requires these pods to share a node.
 fn hosting(program: &Program<'_>) -> Result<Option<Selection>, Unreadable> {
     let affinity = program.pod.get("affinity").get("podAffinity");
     for term in affinity.get(REQUIRED).items()? {

@@ -1,4 +1,4 @@
-//! What runs programs: Pods, Jobs, CronJobs, and workloads.
+//! Reads the objects that run containers: Pods, Jobs, CronJobs and other workloads.
 
 use std::time::Duration;
 
@@ -13,39 +13,42 @@ use crate::fault::{
 };
 use crate::object::{Field, Object, ObjectRef};
 
-/// Owners whose pods are an application's, so that a label on them marks a victim.
+/// Owners of application pods. A chaos label on such a pod marks a victim.
 const APPLICATIONS: &[&str] = &[
     "ReplicaSet",
     "ReplicationController",
     "StatefulSet",
     "DaemonSet",
 ];
-/// Owners of Kubernetes itself. Another one is an operator's, which knows what it mounts.
+/// Built-in batch owners. Any other owner is an operator's, which is trusted with the volumes that
+/// it mounts.
 const OWNERS: &[&str] = &["Job", "CronJob"];
 
-/// Where programs run: the pod spec and what surrounds it.
+/// A pod spec with the context in which it runs.
 pub(super) struct Program<'a> {
     pub(super) namespace: &'a str,
-    /// The spec of the pods.
+    /// The pod spec.
     pub(super) pod: Field<'a>,
-    /// The spec of the Job, where there is one.
+    /// The Job spec, if there is one.
     pub(super) job: Option<Field<'a>>,
-    /// How many of the pods run at once, of the nodes they may be placed on.
+    /// Number of eligible nodes on which the pods run at the same time.
     pub(super) mode: Mode,
-    /// Whether labels say that it is chaos.
+    /// True if labels declare the workload as chaos.
     pub(super) marked: bool,
-    /// Whether its pod alone says how often it runs. A Job counts what has failed.
+    /// True if the pod spec alone determines how often it runs. A Job counts failures instead.
     pub(super) alone: bool,
-    /// Whether it is, or is part of, a workload that goes on for ever. What that does to the network
-    /// or to the node it is on is taken for its purpose.
+    /// True for a long-running workload or one of its pods. Its changes to the network or to its
+    /// node are assumed to be its purpose.
     pub(super) serves: bool,
-    /// Whose pods are its own, which may mount what they mount; `None` where it may mount everything.
-    /// Labels do not tell: anybody may write those of a database.
+    /// Owners whose pods belong to this workload and may share its volumes; `None` if it may mount
+    /// any volume. Labels cannot identify these pods, because any user can copy the labels of a
+    /// database.
     pub(super) own: Option<Vec<ObjectRef>>,
     pub(super) surroundings: &'a Surroundings,
 }
 
-/// Reads the programs of a workload: their worst case if it declares itself as chaos, otherwise the evidence.
+/// Reads the containers of a workload: their worst case if it declares itself as chaos, otherwise
+/// the evidence.
 pub(in crate::fault) fn read_program(object: &Object, surroundings: &Surroundings) -> Reading {
     let found = match Program::of(object, surroundings).and_then(|it| it.findings()) {
         Ok(found) => found,
@@ -86,7 +89,8 @@ fn to_experiment(object: &Object, found: Findings) -> Reading {
     Ok(Some(read))
 }
 
-/// What makes the pods of an object: itself, and the Job or CronJob that makes it.
+/// Returns the owners of an object's pods: the object itself, and the Job or CronJob that controls
+/// it.
 fn makers(object: &Object) -> Vec<ObjectRef> {
     let own = object.reference();
     let above = object.controller().map(|(kind, name)| ObjectRef {
@@ -116,9 +120,10 @@ fn schedule(object: &Object, read: &mut Experiment) -> Result<(), Unreadable> {
     if read.dormant && spec.get("startingDeadlineSeconds").integer()?.is_none() {
         read.notes.push(Note {
             field: suspended.path().to_owned(),
-            message: "without startingDeadlineSeconds, a run that was missed starts as soon as it \
-                      is no longer suspended"
-                .to_owned(),
+            message:
+                "without startingDeadlineSeconds, a missed run starts as soon as the CronJob is \
+             resumed"
+                    .to_owned(),
         });
     }
     Ok(())
@@ -174,7 +179,7 @@ impl<'a> Program<'a> {
         })
     }
 
-    /// One of a Pod in the namespace `db`, with this spec.
+    /// Creates a Pod workload with this spec in namespace `db`.
     #[cfg(test)]
     pub(super) fn of_pod(pod: &'a serde_json::Value, surroundings: &'a Surroundings) -> Self {
         Self {
@@ -190,11 +195,12 @@ impl<'a> Program<'a> {
         }
     }
 
-    /// What the containers do. One that is marked as chaos and cannot be understood may do anything.
+    /// Returns the findings of all containers. A container that is marked as chaos and cannot be
+    /// understood may do anything.
     fn findings(&self) -> Result<Findings, Unreadable> {
         let mut found = Findings::default();
         for list in ["initContainers", "containers", "ephemeralContainers"] {
-            // What is no list is no pod; the API server refuses it.
+            // A value that is not a list is invalid, and the API server rejects it.
             for container in self.pod.get(list).items().unwrap_or_default() {
                 found.add(self.container(&container)?);
             }
@@ -204,7 +210,7 @@ impl<'a> Program<'a> {
         Ok(found)
     }
 
-    /// All that a container does: one program hides no other.
+    /// Returns all findings of a container, so that one command cannot hide another.
     fn container(&self, field: &Field<'a>) -> Result<Findings, Unreadable> {
         if !self.marked && !is_worth_parsing(field) {
             return Ok(Findings::default());
@@ -219,20 +225,21 @@ impl<'a> Program<'a> {
         Ok(found)
     }
 
-    /// Whether a container is started anew when it has ended. One that has failed may have done its work before: what is
-    /// stopped at the end of its time has failed.
+    /// Returns true if a container is restarted after it exits. `OnFailure` counts too: a container
+    /// may inject its fault and then fail, as it does when its time limit stops it.
     pub(super) fn restarts(&self, container: &Field<'a>) -> Result<bool, Unreadable> {
         let policy = |of: &Field<'a>| of.get("restartPolicy").text();
-        // That of a sidecar is its own, whatever its pod says.
+        // A sidecar's own `restartPolicy` overrides the pod's.
         let anew = match policy(container)? {
             Some(own) => own != "Never",
             None => self.alone && policy(&self.pod)? != Some("Never"),
         };
-        // Workloads go on by what they are.
+        // Long-running workloads repeat by definition and are handled separately.
         Ok(anew && !self.serves)
     }
 
-    /// What is done again and again lasts until the deadline of the whole, even where each time is an instant.
+    /// Extends the faults of a restarting container until the workload's deadline, even those that
+    /// are instantaneous.
     fn go_on(&self, container: &Field<'a>, found: &mut Findings) -> Result<(), Unreadable> {
         let (lasts, deadline) = (self.lifetime(None)?, self.deadline());
         let mut strikes = false;
@@ -246,16 +253,17 @@ impl<'a> Program<'a> {
         if strikes {
             found.notes.push(Note {
                 field: container.path().to_owned(),
-                message: "it is started anew when it has ended, and strikes again: it would strike once as the \
-                          program of a Job, or of a Pod with restartPolicy: Never"
-                    .to_owned(),
+                message:
+                    "the container is restarted when it exits and repeats its fault; to run it \
+                 once, use a Job or a Pod with restartPolicy: Never"
+                        .to_owned(),
             });
         }
         Ok(())
     }
 
-    /// How long what a container does may last: until the deadline of the whole, or its own limit as
-    /// often as it runs.
+    /// Returns how long a container's fault may last: until the workload's deadline, or its own
+    /// time limit multiplied by the number of runs.
     pub(super) fn lifetime(&self, own: Option<u64>) -> Result<Lifetime, Unreadable> {
         let seconds = |field: &Field<'_>| -> Result<Option<u64>, Unreadable> {
             let number = field.get("activeDeadlineSeconds").integer()?;
@@ -271,14 +279,14 @@ impl<'a> Program<'a> {
             .zip(again)
             .map(|(each, again)| each.saturating_mul(again));
         let least = [whole, rounds].into_iter().flatten().min();
-        // A workload starts another pod in the place of one that ended.
+        // A long-running workload replaces pods that end.
         let least = least.filter(|_| !self.serves);
         Ok(least.map_or(Lifetime::Forever, |seconds| {
             Lifetime::For(Duration::from_secs(seconds))
         }))
     }
 
-    /// Where a deadline for the whole stands.
+    /// Returns the `activeDeadlineSeconds` field of the Job, or else of the pod.
     pub(super) fn deadline(&self) -> Field<'a> {
         let holder = self.job.as_ref().unwrap_or(&self.pod);
         holder.get("activeDeadlineSeconds")
@@ -298,14 +306,14 @@ fn is_worth_parsing(container: &Field<'_>) -> bool {
         || script::calls_api(container)
 }
 
-/// How often the program may run one after the other. A retry is one more.
+/// Returns how many times a Job's pod may run in sequence, including retries.
 fn rounds(job: &Field<'_>) -> Result<Option<u64>, Unreadable> {
     let count = |name: &str, default: Option<u64>| {
         let number = job.get(name).integer()?;
         let number = number.map(|number| u64::try_from(number).unwrap_or(0));
         Ok(number.or(default))
     };
-    // With as many as are parallel, one that succeeds ends the whole.
+    // Without `completions`, `parallelism` pods run and the first success ends the Job.
     let completions = match count("completions", None)? {
         Some(completions) => completions,
         None => count("parallelism", Some(1))?.unwrap_or(1),
@@ -323,7 +331,7 @@ mod tests {
 
     use super::*;
 
-    /// What a Deployment does that runs this command, behind these labels of its own and of its pods.
+    /// Reads a Deployment that runs this command, with these labels on itself and on its pods.
     fn deployed(command: &[&str], own: &Value, of_pods: &Value) -> Option<Experiment> {
         let deployment = Object::new(json!({
             "apiVersion": "apps/v1", "kind": "Deployment",

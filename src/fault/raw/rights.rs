@@ -1,4 +1,4 @@
-//! What a service account may do to databases, by the roles that are bound to it.
+//! Determines what a ServiceAccount may do to databases, from the roles that are bound to it.
 
 use std::collections::BTreeSet;
 
@@ -18,23 +18,23 @@ const CLUSTER_ROLE: (&str, &str) = (GROUP, "ClusterRole");
 const ROLE_BINDING: (&str, &str) = (GROUP, "RoleBinding");
 const CLUSTER_ROLE_BINDING: (&str, &str) = (GROUP, "ClusterRoleBinding");
 
-/// A right: what it can do, where, and to the objects of which names.
+/// A risky permission with its namespace and object names.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Right {
     what: Permitted,
-    /// In which namespace; in all of them where it is `None`.
+    /// Namespace of the grant; `None` for all namespaces.
     place: Option<String>,
-    /// To these alone; to all of them where there are none.
+    /// `resourceNames`; if empty, the grant applies to all objects.
     names: Vec<String>,
 }
 
-/// The rights of an account.
+/// Risky RBAC permissions of a ServiceAccount.
 pub(super) struct Rights {
     account: String,
     rights: BTreeSet<Right>,
 }
 
-/// The rights of the account of a container; `None` where they are not known.
+/// Returns the permissions of a container's ServiceAccount; `None` if they are unknown.
 pub(super) fn of(program: &Program<'_>, container: &Field<'_>) -> Option<Rights> {
     let around = program.surroundings;
     let known = around.knows(ROLE_BINDING) && around.knows(CLUSTER_ROLE_BINDING);
@@ -76,20 +76,22 @@ pub(crate) fn is_granted(
     }))
 }
 
-/// Whether a container can only have the token of an account that nobody knows: it is given Secrets, and no token of its
-/// own account.
+/// Returns true if a container can only have the token of an unknown identity: it receives Secrets,
+/// but no token of its own ServiceAccount.
 pub(super) fn is_anybody(program: &Program<'_>, container: &Field<'_>) -> bool {
     !holds_own_token(program) && is_given_secrets(program, container)
 }
 
-/// Whether the token of its account is mounted: it is, unless the pod says otherwise, and may be by hand.
+/// Returns true if the ServiceAccount token is mounted, either automatically (the default) or by a
+/// projected volume.
 fn holds_own_token(program: &Program<'_>) -> bool {
     let automatic = program.pod.get("automountServiceAccountToken");
     automatic.boolean().ok().flatten() != Some(false)
         || sources(program).any(|it| it.get("serviceAccountToken").is_set())
 }
 
-/// Whether a container is given Secrets, one of which may hold a token: as files, or in its environment.
+/// Returns true if a container receives Secrets, as files or environment variables. Any of them may
+/// contain a token.
 fn is_given_secrets(program: &Program<'_>, container: &Field<'_>) -> bool {
     let volumes = items(&program.pod, "volumes");
     let variables = items(container, "env");
@@ -107,7 +109,7 @@ fn items<'a>(of: &Field<'a>, list: &'static str) -> Vec<Field<'a>> {
     of.get(list).items().unwrap_or_default()
 }
 
-/// What is put together in volumes.
+/// Returns the sources of all projected volumes.
 fn sources<'a>(program: &Program<'a>) -> impl Iterator<Item = Field<'a>> + use<'a> {
     let volumes = items(&program.pod, "volumes").into_iter();
     volumes.flat_map(|it| items(&it.get("projected"), "sources"))
@@ -147,8 +149,8 @@ impl Account<'_> {
         rights
     }
 
-    /// Whether a binding is about this account, or about a group that it is in. What cannot be read
-    /// is.
+    /// Returns true if a binding applies to this ServiceAccount or to one of its groups. Malformed
+    /// subjects match.
     fn is_bound(&self, binding: &Object) -> bool {
         let Ok(subjects) = binding.root().get("subjects").items() else {
             return true;
@@ -174,8 +176,8 @@ impl Account<'_> {
     }
 }
 
-/// Returns the rules that a binding gives; `None` if its role does not exist yet. The harmless built-in roles are known
-/// by name.
+/// Returns the rules that a binding grants; `None` if its role does not exist yet. The harmless
+/// built-in roles are recognized by name.
 fn bound(binding: &Object, around: &Surroundings) -> Option<Vec<Rule>> {
     let reference = binding.root().get("roleRef");
     let text = |key: &'static str| reference.get(key).text().ok().flatten().unwrap_or_default();
@@ -192,7 +194,7 @@ fn bound(binding: &Object, around: &Surroundings) -> Option<Vec<Rule>> {
     }
 }
 
-/// The rules of a ClusterRole, and of those whose labels it gathers, and of those they gather.
+/// Returns the rules of a ClusterRole and of all ClusterRoles that it aggregates, transitively.
 fn aggregated(role: &Object, around: &Surroundings) -> Vec<Rule> {
     let mut gathered = vec![role];
     let mut at = 0;
@@ -236,12 +238,12 @@ fn add(rules: &[Rule], place: Option<&str>, rights: &mut BTreeSet<Right>) {
 }
 
 impl Rights {
-    /// What may happen, a fault for each kind of harm and place.
+    /// Returns the worst case: one fault for each distinct risk and target.
     pub(super) fn faults(&self, field: &str, lifetime: Lifetime) -> Vec<Fault> {
         if let Some(right) = self.rights.iter().find(|it| it.what.harm == Harm::Anything) {
             let what = format!(
-                "what this program does cannot be told from the object, and by its right to {} {} \
-                 can do anything",
+                "the effect of this container cannot be determined from the object, and the \
+                 RBAC permission to {} lets {} do anything",
                 right.what, self.account
             );
             return vec![Fault::untold(field, what)];
@@ -259,7 +261,7 @@ impl Rights {
         seen.into_iter().map(fault).collect()
     }
 
-    /// By what it is judged, a sentence.
+    /// Returns a note that lists the permissions by which the container is judged.
     pub(super) fn sentence(&self) -> String {
         const MOST: usize = 4;
         let account = &self.account;
@@ -275,14 +277,14 @@ impl Rights {
             ""
         };
         format!(
-            "what it does cannot be told, so that it is judged by what {account} may do: {}{more}",
+            "the effect of this container cannot be determined, so it is judged by the RBAC permissions of {account}: {}{more}",
             rights.join(", ")
         )
     }
 }
 
 impl Right {
-    /// Whom it reaches.
+    /// Returns the pods or nodes that the grant can affect.
     fn aim(&self, field: &str) -> Option<Aim> {
         let names = (!self.names.is_empty()).then(|| self.names.clone());
         let place = self.place.as_deref();
@@ -291,7 +293,7 @@ impl Right {
             Harm::None => None,
             Harm::Anything => Some(Aim::Unknown(self.what.to_string())),
             Harm::Nodes => {
-                // A binding of one namespace says nothing of what has none.
+                // A RoleBinding grants nothing on cluster-scoped resources.
                 place.is_none().then_some(())?;
                 let nodes = names.map(|names| NodeQuery {
                     names,

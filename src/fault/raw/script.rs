@@ -1,5 +1,5 @@
-//! What a script asks of the API server: the kubectl commands that can be parsed, and otherwise whatever RBAC permits
-//! its ServiceAccount.
+//! Reads the API requests of a script: the kubectl commands that can be parsed, and otherwise
+//! whatever RBAC permits its ServiceAccount.
 
 use std::time::Duration;
 
@@ -38,9 +38,9 @@ const DIRECT_ACCESS: &[&str] = &[
     "kubernetes.default",
     "kubernetes.io/serviceaccount",
 ];
-/// Arguments with which a client takes something away.
+/// Client arguments that indicate a destructive request.
 const DESTRUCTIVE: &[&str] = &["delete", "drain", "evict", "restart", "scale", "taint"];
-/// Their counterparts in an HTTP request.
+/// Equivalents of those arguments in an HTTP request.
 const DESTRUCTIVE_HTTP: &[&str] = &["-XDELETE", "DELETE", "eviction"];
 
 /// Reads the API requests of a container. `has_other_fault` is true if it is already known to disturb its node.
@@ -93,7 +93,8 @@ fn parsed<'c>(
     container: &'c Container<'_>,
 ) -> Result<(Findings, Vec<&'c Command>), Unreadable> {
     let field = &container.field;
-    // A container that is restarted lasts until its end, however long it waits in between.
+    // The faults of a restarting container last until the pod ends, however long it waits in
+    // between.
     let once = !program.serves && !program.restarts(field)?;
     let end = program.lifetime(None)?;
     // Another kubeconfig may have any namespace as its default.
@@ -234,10 +235,10 @@ fn bounded_by_rbac(
     container: &Container<'_>,
     calls_api: bool,
 ) -> Result<Findings, Unreadable> {
-    const WHAT: &str = "what this program does cannot be told from the object, so it may do \
-                        anything the service account may";
-    const WHO: &str = "what this program does cannot be told from the object, nor by which \
-                       account, so it may do anything";
+    const WHAT: &str = "the effect of this container cannot be determined from the object, so it may do anything \
+     that its ServiceAccount may";
+    const WHO: &str = "neither the effect of this container nor its identity can be determined from the object, \
+     so it may do anything";
     let field = &container.field;
     let unknown = |why: &str| Findings::possible(vec![Fault::untold(field.path(), why)]);
     if is_privileged(field) || program.sees_node() || volume::has_node(program) {

@@ -1,4 +1,4 @@
-//! Tools that disturb others on the node they run on: its network, its containers, its disks.
+//! Reads tools that disrupt other pods on their node through its network, containers or disks.
 
 use super::container::{Container, is_privileged, mentions, words};
 use super::findings::Findings;
@@ -10,7 +10,7 @@ use crate::fault::workload::image;
 use crate::fault::{Action, Aim, Effect, Fault, Lifetime, Unreadable};
 use crate::object::Field;
 
-/// What disturbs the traffic of a network, and what such a program may say without doing so.
+/// Network tools, each with the arguments that make it read-only.
 const NETWORK: &[(&str, &[&str])] = &[
     (
         "ip6tables",
@@ -24,7 +24,7 @@ const NETWORK: &[(&str, &[&str])] = &[
     ("tc", &["show", "ls", "list"]),
 ];
 
-/// What Pumba does, by its command. Another one may do anything.
+/// Action and effect of each Pumba subcommand. Any other subcommand may do anything.
 const PUMBA: &[(&str, Action, Effect)] = &[
     ("kill", Action::ContainerKill, Effect::Down),
     ("netem", Action::NetworkLoss, Effect::Isolated),
@@ -46,17 +46,17 @@ const PUMBA_NAME: &str = "pumba";
 pub(super) const ENTER: &str = "nsenter";
 const COPY: &str = "dd";
 
-/// Where data without an end comes from.
+/// Devices that produce unlimited data.
 const ENDLESS: &[&str] = &["/dev/zero", "/dev/urandom", "/dev/random", "/dev/full"];
-/// Devices that hold nothing.
+/// Devices that store nothing.
 const SINKS: &[&str] = &["/dev/null", "/dev/stdout", "/dev/stderr", "/dev/zero"];
 
-/// Whether a program is one of these tools and asks nothing of the API server.
+/// Returns true if a program is one of these tools, none of which calls the API server.
 pub(super) fn is_tool(program: &str) -> bool {
     [PUMBA_NAME, COPY].contains(&program) || NETWORK.iter().any(|row| row.0 == program)
 }
 
-/// What a container does to its node with these tools.
+/// Reads the faults that a container injects into its node with these tools.
 pub(super) fn read(program: &Program<'_>, parsed: &Container<'_>) -> Result<Findings, Unreadable> {
     let (container, commands) = (&parsed.field, &parsed.script.commands);
     let mut found = Findings::default();
@@ -67,7 +67,7 @@ pub(super) fn read(program: &Program<'_>, parsed: &Container<'_>) -> Result<Find
     if found.faults.is_empty() && image(container) == PUMBA_NAME {
         found.add(pumba(program, container, &words(container))?);
     }
-    // A workload that goes on for ever keeps the network and the node as they are meant to be.
+    // A long-running workload is assumed to maintain the node and its network, not to disrupt them.
     if program.serves {
         return Ok(found);
     }
@@ -96,7 +96,8 @@ pub(super) fn read(program: &Program<'_>, parsed: &Container<'_>) -> Result<Find
     Ok(found)
 }
 
-/// What Pumba does to the containers of its node: the first of its words that is a command says so.
+/// Reads the fault that Pumba injects into the containers of its node. The first argument that is a
+/// known subcommand determines it.
 fn pumba(
     program: &Program<'_>,
     container: &Field<'_>,
@@ -114,21 +115,21 @@ fn pumba(
     })
 }
 
-/// A container of a program.
+/// A container together with its workload.
 struct Own<'o> {
     program: &'o Program<'o>,
     container: &'o Field<'o>,
 }
 
 impl Own<'_> {
-    /// What a command does beyond its container.
+    /// Returns the faults that a command causes outside its container.
     fn disturbs(&self, command: &Command) -> Result<Vec<Fault>, Unreadable> {
         match command.program() {
             ENTER => self.enters(command),
             COPY => self.copies(command),
             name => match NETWORK.iter().find(|row| row.0 == name) {
                 Some(row) if self.program.is_on_node_network() => self.network(row.1, command),
-                // In a network of its own it disturbs nobody else.
+                // In its own network namespace it affects no other pod.
                 Some(_) | None => Ok(Vec::new()),
             },
         }
@@ -139,7 +140,7 @@ impl Own<'_> {
             .words
             .iter()
             .any(|it| looking.contains(&it.as_str()));
-        // Rules stay when the program has ended.
+        // The rules persist after the command exits.
         if looks {
             Ok(Vec::new())
         } else {
@@ -147,7 +148,8 @@ impl Own<'_> {
         }
     }
 
-    /// A program run in the namespaces of another process, which may be one of the node.
+    /// Reads `nsenter`, which runs a command in the namespaces of another process, possibly one of
+    /// the node.
     fn enters(&self, command: &Command) -> Result<Vec<Fault>, Unreadable> {
         if !self.program.sees_node() {
             return Ok(Vec::new());
@@ -174,8 +176,8 @@ impl Own<'_> {
         }
     }
 
-    /// Data without an end fills a disk; written to a device, it is the end of what lies there. A
-    /// copy with a count is none of ours unless labels say that it is chaos.
+    /// Reads `dd`. Unlimited input fills a disk, and writing to a device destroys its data. A copy
+    /// with `count=` is ignored unless labels declare it as chaos.
     fn copies(&self, command: &Command) -> Result<Vec<Fault>, Unreadable> {
         let value = |key: &str| {
             let mut words = command.words.iter();

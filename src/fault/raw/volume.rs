@@ -1,4 +1,5 @@
-//! Volumes that are not a program's own: the claim of a database, a directory of the node.
+//! Reads volumes that do not belong to a workload: the PVC of a database, or a `hostPath`
+//! directory.
 
 use super::container::is_privileged;
 use super::findings::Findings;
@@ -8,7 +9,7 @@ use crate::fault::shell::is_literal;
 use crate::fault::{Action, Aim, Effect, Namespaces, PodQuery, Target, Unreadable};
 use crate::object::Field;
 
-/// Directories of a node that hold nobody's data.
+/// Host directories that contain no application data.
 const HARMLESS: &[&str] = &[
     "/etc/localtime",
     "/etc/ssl",
@@ -18,16 +19,16 @@ const HARMLESS: &[&str] = &[
     "/usr/share/zoneinfo",
 ];
 
-/// Those in which the kernel is spoken to. They hold nobody's data either, but whoever writes there stops processes,
-/// or the node.
+/// Kernel interfaces. They contain no application data either, but writing to them can stop
+/// processes or the node.
 const KERNEL: &[&str] = &["/proc", "/sys/fs/cgroup"];
 
 const SOCKET: &str = ".sock";
 
 const DAMAGE: (Action, Effect) = (Action::DiskCorruption, Effect::Corrupting);
 
-/// What a program may damage through its volumes. Claims always count, because only a member of the
-/// database is meant to have its claim; directories of the node where something else says that it is
+/// Reads the damage that a workload may do through its volumes. PVCs always count, because only a
+/// database member should mount its PVC. Host directories count only if something else indicates
 /// chaos.
 pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Findings, Unreadable> {
     let mut found = Findings::default();
@@ -48,7 +49,7 @@ pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Findings, Un
             let damage = vec![fault(volume.path(), DAMAGE, aim, lifetime)];
             found.add(Findings::new(damage, is_literal(claim)));
         }
-        // A socket holds no data; what is done through it is told by the program.
+        // A socket contains no data; its use is judged from the container's commands.
         let directory = of_node(&volume);
         let directory = directory.filter(|it| !it.ends_with(SOCKET) && !is_among(it, KERNEL));
         let is_chaos = program.marked || is_chaos;
@@ -63,8 +64,8 @@ pub(super) fn read(program: &Program<'_>, is_chaos: bool) -> Result<Findings, Un
     Ok(found)
 }
 
-/// Whether it has its node in hand: by a directory it writes to, or by a socket, which obeys also
-/// where it cannot be written.
+/// Returns true if a workload controls its node through a writable host directory or a socket. A
+/// socket works even when it is mounted read-only.
 pub(super) fn has_node(program: &Program<'_>) -> bool {
     let volumes = program.pod.get("volumes").items().unwrap_or_default();
     volumes.iter().any(|volume| {
@@ -85,20 +86,20 @@ fn claim<'a>(volume: &Field<'a>) -> Option<&'a str> {
     name.filter(|_| !read_only)
 }
 
-/// The directory of the node that it is, where that may do harm.
+/// Returns the `hostPath` of a volume, unless it is harmless.
 fn of_node<'a>(volume: &Field<'a>) -> Option<&'a str> {
     let path = volume.get("hostPath").get("path").text().ok().flatten();
     path.filter(|path| !is_among(path, HARMLESS))
 }
 
-/// Whether a path is one of these directories, or lies in one.
+/// Returns true if a path is one of these directories or is inside one.
 fn is_among(path: &str, directories: &[&str]) -> bool {
     let is_below = |rest: &str| rest.is_empty() || rest.starts_with('/');
     let mut directories = directories.iter();
     directories.any(|of| path.strip_prefix(*of).is_some_and(is_below))
 }
 
-/// Whether a container may write to a volume. One that no container mounts is not.
+/// Returns true if any container mounts the volume with write access.
 fn is_written(program: &Program<'_>, name: &str) -> bool {
     let lists = ["initContainers", "containers"];
     let containers = lists

@@ -1,8 +1,8 @@
-//! Shell scripts, read command by command.
+//! Parses shell scripts command by command.
 //!
-//! `brush-parser` tokenizes a script and parses its words (`syntax`); `split` groups the tokens into simple commands.
-//! The crate's grammar for whole programs is not used: it rejects a script for one bad line, and that line must neither
-//! condemn nor hide the others.
+//! `brush-parser` tokenizes a script and parses its words (`syntax`); `split` groups the tokens
+//! into simple commands. The crate's grammar for complete programs is not used: it rejects a script
+//! for one bad line, and such a line must neither invalidate nor hide the others.
 
 mod split;
 mod syntax;
@@ -92,7 +92,7 @@ impl Script {
         let Some(text) = command.inner_script() else {
             return self.commands.push(command);
         };
-        // The text is among the strings already; its parts would count twice.
+        // The script is already in `strings`; its parts would count twice.
         let strings = self.strings.len();
         self.indirect |= !is_literal(&text) || command.writes_file;
         split::read(&text, self, nesting.enter(command.repeats));

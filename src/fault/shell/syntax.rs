@@ -12,7 +12,7 @@ use super::RUNTIME_VALUE;
 
 /// Maximum number of brackets that may be nested in the text given to the tokenizer, which recurses on them.
 const MAX_TOKENIZER_NESTING: usize = 128;
-/// The same limit for one word. Each level can triple the work of the word parser.
+/// Maximum nesting of brackets in one word. Each level can triple the work of the word parser.
 const MAX_WORD_NESTING: usize = 5;
 /// After a syntax error, the tokenizer reads at most this many times the length of the script.
 const RECOVERY_BUDGET: usize = 64;
