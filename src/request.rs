@@ -1,4 +1,4 @@
-//! Who asks for what: the part of an admission request that a verdict depends on.
+//! The parts of an admission request that a verdict depends on.
 
 use std::collections::BTreeMap;
 
@@ -6,37 +6,37 @@ use serde_json::Value;
 
 use crate::object::{Object, ObjectRef};
 
-/// What is done to the object.
+/// Operation of an admission request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Operation {
-    /// It is created.
+    /// The object is created.
     Create,
-    /// It is changed.
+    /// The object is updated.
     Update,
-    /// It is deleted.
+    /// The object is deleted.
     Delete,
-    /// A connection through it is opened (exec, attach, port-forward).
+    /// A connection is opened through the object (exec, attach, port-forward).
     Connect,
 }
 
-/// Who asks.
+/// The authenticated sender of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct User {
-    /// Name, such as `system:serviceaccount:chaos-testing:runner`.
+    /// Username, such as `system:serviceaccount:chaos-testing:runner`.
     pub name: String,
-    /// Groups.
+    /// Groups that the user belongs to.
     pub groups: Vec<String>,
-    /// The account's uid, where it is told.
+    /// UID of the user, if provided.
     pub uid: String,
-    /// What the authenticator adds.
+    /// Additional information from the authenticator.
     pub extra: BTreeMap<String, Vec<String>>,
 }
 
-/// How the name of every service account begins.
+/// Prefix of the username of every ServiceAccount.
 const SERVICE_ACCOUNT: &str = "system:serviceaccount:";
 
 impl User {
-    /// A service account, in the groups in which the API server says that each is.
+    /// Creates a ServiceAccount user with the groups that the API server assigns to it.
     #[must_use]
     pub fn service_account(namespace: &str, name: &str) -> Self {
         Self {
@@ -49,13 +49,13 @@ impl User {
         }
     }
 
-    /// Its namespace and its name there, where it is a service account.
+    /// Returns the namespace and name if the user is a ServiceAccount.
     #[must_use]
     pub fn as_service_account(&self) -> Option<(&str, &str)> {
         self.name.strip_prefix(SERVICE_ACCOUNT)?.split_once(':')
     }
 
-    /// The account of this name, of which nothing else is told.
+    /// Creates a user that has only a username.
     #[must_use]
     pub fn named(name: impl Into<String>) -> Self {
         Self {
@@ -65,7 +65,7 @@ impl User {
     }
 }
 
-/// Whether `text` fits `pattern`, in which `*` stands for any text.
+/// Returns true if `text` matches `pattern`, in which `*` matches any string.
 #[must_use]
 pub fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('*');
@@ -85,57 +85,57 @@ pub fn fits(pattern: &str, text: &str) -> bool {
     rest.ends_with(last)
 }
 
-/// How a resource is named in the path of a request.
+/// Group, version and resource, as in the URL path of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ResourceRef {
     /// API group, empty for the core group.
     pub group: String,
     /// API version without the group.
     pub version: String,
-    /// The word of the path, such as `podchaos`.
+    /// Resource name in the path, such as `podchaos`.
     pub resource: String,
 }
 
-/// What else an AdmissionReview tells. Only rules look at it.
+/// Remaining fields of an AdmissionReview request. Only CEL rules read them.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Wording {
-    /// The resource.
+    /// Resource of the request.
     pub resource: Option<ResourceRef>,
-    /// The kind that was asked for, where the object was converted.
+    /// Kind of the original request, if the object was converted.
     pub request_kind: Option<ObjectRef>,
-    /// The resource that was asked for.
+    /// Resource of the original request.
     pub request_resource: Option<ResourceRef>,
-    /// The subresource that was asked for, empty for the object itself.
+    /// Subresource of the original request, empty for the object itself.
     pub request_subresource: String,
-    /// The options of the operation.
+    /// Options of the operation.
     pub options: Value,
 }
 
 /// A request to be judged.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Request {
-    /// What is done.
+    /// Operation on the object.
     pub operation: Operation,
-    /// To which object; its kind is the kind that was asked for.
+    /// Object that the request addresses, with the kind that was requested.
     pub target: ObjectRef,
     /// The subresource, empty for the object itself.
     pub subresource: String,
-    /// The object afterwards; `None` on DELETE.
+    /// The new object; `None` on DELETE.
     pub object: Option<Object>,
-    /// The object before; `None` on CREATE.
+    /// The existing object; `None` on CREATE.
     pub old_object: Option<Object>,
-    /// Who asks.
+    /// Sender of the request.
     pub user: User,
-    /// Whether nothing will be stored.
+    /// Whether the request is a dry run, which persists nothing.
     pub dry_run: bool,
-    /// How many seconds a pod that is taken away is given to shut down, where the request says so.
+    /// Grace period in seconds of a pod deletion or eviction, if the request sets one.
     pub grace: Option<i64>,
-    /// What else is told of it.
+    /// Remaining fields of the request, for CEL rules.
     pub wording: Wording,
 }
 
 impl Request {
-    /// The creation of `object` by `user`, as the command line judges a file.
+    /// Builds a CREATE of `object` by `user`. The CLI judges files as such requests.
     #[must_use]
     pub fn create(object: Object, user: User) -> Self {
         Self {

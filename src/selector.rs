@@ -1,13 +1,13 @@
-//! Predicates over labels: Kubernetes label selectors, as objects write them and as text.
+//! Kubernetes label selectors: matching, reading from objects and formatting as strings.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::object::{Field, Unreadable};
 
-/// Labels, however they are kept.
+/// A set of labels, independent of how it is stored.
 pub trait Labelled {
-    /// The value of a label; `None` where there is none of this key.
+    /// Returns the value of the label `key`, if present.
     fn value_of(&self, key: &str) -> Option<&str>;
 }
 
@@ -17,7 +17,7 @@ impl Labelled for BTreeMap<String, String> {
     }
 }
 
-/// How a requirement compares a label with its values.
+/// Operator of a label selector requirement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Operator {
     /// The label is one of the values.
@@ -33,16 +33,16 @@ pub enum Operator {
 /// One condition on one label.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Requirement {
-    /// The label's key.
+    /// Label key.
     pub key: String,
-    /// How it is compared.
+    /// Comparison operator.
     pub operator: Operator,
-    /// With what; empty for `Exists` and `DoesNotExist`.
+    /// Values to compare with; empty for `Exists` and `DoesNotExist`.
     pub values: Vec<String>,
 }
 
 impl Requirement {
-    /// The label `key` equals `value`.
+    /// Creates the requirement `key=value`.
     #[must_use]
     pub fn equals(key: impl Into<String>, value: impl Into<String>) -> Self {
         Self {
@@ -52,7 +52,7 @@ impl Requirement {
         }
     }
 
-    /// Whether the labels satisfy this condition.
+    /// Whether the labels satisfy this requirement.
     #[must_use]
     pub fn matches(&self, labels: &impl Labelled) -> bool {
         let found = labels.value_of(&self.key);
@@ -80,15 +80,15 @@ impl fmt::Display for Requirement {
     }
 }
 
-/// Conditions on labels that must all hold. Without conditions it matches everything.
+/// Label requirements that must all hold. An empty selector matches everything.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LabelSelector {
-    /// The conditions.
+    /// The requirements.
     pub requirements: Vec<Requirement>,
 }
 
 impl LabelSelector {
-    /// Every label of the map equals.
+    /// Creates a selector that requires every label in the map, like `matchLabels`.
     #[must_use]
     pub fn equalities(labels: &BTreeMap<String, String>) -> Self {
         let requirements = labels
@@ -99,7 +99,7 @@ impl LabelSelector {
         }
     }
 
-    /// Whether the labels satisfy every condition.
+    /// Whether the labels satisfy every requirement.
     #[must_use]
     pub fn matches(&self, labels: &impl Labelled) -> bool {
         self.requirements
@@ -107,16 +107,16 @@ impl LabelSelector {
             .all(|requirement| requirement.matches(labels))
     }
 
-    /// Whether there is no condition, so that everything matches.
+    /// Whether the selector has no requirements and so matches everything.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.requirements.is_empty()
     }
 
-    /// Reads `{matchLabels, matchExpressions}`, the shape Kubernetes uses everywhere.
+    /// Reads a standard Kubernetes `{matchLabels, matchExpressions}` selector.
     ///
     /// # Errors
-    /// When a field has the wrong type, or an operator and its values do not fit.
+    /// Fails if a field has the wrong type, or if the values are invalid for their operator.
     pub fn read(field: &Field<'_>) -> Result<Self, Unreadable> {
         let labels = field.get("matchLabels").text_map()?.unwrap_or_default();
         let mut selector = Self::equalities(&labels);
@@ -137,7 +137,7 @@ impl fmt::Display for LabelSelector {
 /// Reads a list of `{key, operator, values}`.
 ///
 /// # Errors
-/// When a field has the wrong type, or an operator and its values do not fit.
+/// Fails if a field has the wrong type, or if the values are invalid for their operator.
 pub fn expressions(field: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
     field.items()?.iter().map(expression).collect()
 }

@@ -1,23 +1,24 @@
-//! Label selectors written as text (`app=pg,tier notin (a,b),!legacy`), by the grammar and the rules
-//! for keys and values that Kubernetes itself applies.
+//! Parser for label selector strings (`app=pg,tier notin (a,b),!legacy`). It follows the Kubernetes
+//! grammar and validation rules for keys and values.
 
 use crate::object::{Field, Unreadable};
 use crate::selector::{LabelSelector, Operator, Requirement};
 
-/// A text that Kubernetes would refuse as a label selector.
+/// Error for a string that Kubernetes would reject as a label selector.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct Syntax(String);
 
-/// The longest value, and the longest name in a key.
+/// Maximum length of a label value, and of the name part of a key.
 const LONGEST_NAME: usize = 63;
-/// The longest prefix of a key.
+/// Maximum length of the prefix of a key.
 const LONGEST_PREFIX: usize = 253;
 
-/// Parses a label selector. The empty text matches everything.
+/// Parses a label selector. The empty string matches everything.
 ///
 /// # Errors
-/// When Kubernetes would refuse the text, and for `<` and `>`, which no chaos tool has a use for.
+/// Fails if Kubernetes would reject the selector. Also rejects `<` and `>`, which no chaos tool
+/// needs.
 pub fn parse(text: &str) -> Result<LabelSelector, Syntax> {
     let mut parser = Parser {
         tokens: tokens(text),
@@ -27,7 +28,7 @@ pub fn parse(text: &str) -> Result<LabelSelector, Syntax> {
     Ok(LabelSelector { requirements })
 }
 
-/// Whether Kubernetes accepts the key: a name, perhaps with a DNS prefix in front.
+/// Whether `key` is a valid label key: a name with an optional DNS prefix.
 #[must_use]
 pub fn valid_key(key: &str) -> bool {
     let (prefix, name) = match key.split_once('/') {
@@ -37,7 +38,7 @@ pub fn valid_key(key: &str) -> bool {
     !name.is_empty() && valid_value(name) && prefix.is_none_or(valid_prefix)
 }
 
-/// Whether Kubernetes accepts the value: empty, or a short name.
+/// Whether `value` is a valid label value: empty, or a short name.
 #[must_use]
 pub fn valid_value(value: &str) -> bool {
     let bytes = value.as_bytes();
@@ -49,25 +50,28 @@ pub fn valid_value(value: &str) -> bool {
         && edge(bytes.last())
 }
 
-/// Whether every key and value would be accepted; the error names the first that is not.
+/// Validates the key and values of a requirement.
 ///
 /// # Errors
-/// When a key or a value is not valid.
+/// Names the first invalid key or value.
 pub fn validate(requirement: &Requirement) -> Result<(), Syntax> {
     if !valid_key(&requirement.key) {
-        return Err(Syntax(format!("\"{}\" is no label key", requirement.key)));
+        return Err(Syntax(format!(
+            "\"{}\" is not a valid label key",
+            requirement.key
+        )));
     }
     match requirement.values.iter().find(|value| !valid_value(value)) {
-        Some(value) => Err(Syntax(format!("\"{value}\" is no label value"))),
+        Some(value) => Err(Syntax(format!("\"{value}\" is not a valid label value"))),
         None => Ok(()),
     }
 }
 
-/// Reads `{matchLabels, matchExpressions}` of an object of ours. No API server holds these against the rules for labels,
-/// and what no label can be matches nothing for ever.
+/// Reads and validates a `{matchLabels, matchExpressions}` selector in a firebreak custom resource.
+/// The API server does not check its label syntax, and an invalid key or value would never match.
 ///
 /// # Errors
-/// As [`LabelSelector::read`], and when a key or a value is not valid.
+/// Fails like [`LabelSelector::read`], and if a key or value is invalid.
 pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let selector = LabelSelector::read(field)?;
     let mut wrong = selector.requirements.iter().map(validate);
@@ -75,7 +79,7 @@ pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
         Some(Syntax(found)) => Err(Unreadable::new(
             field.path(),
             found,
-            "keys and values that labels can have",
+            "valid label keys and values",
         )),
         None => Ok(selector),
     }
@@ -97,7 +101,7 @@ fn valid_prefix(prefix: &str) -> bool {
 const SPECIAL: &[char] = &['=', '!', '(', ')', ',', '>', '<'];
 const BLANK: &[char] = &[' ', '\t', '\r', '\n'];
 
-/// Cuts the text into words and symbols.
+/// Splits a selector into identifiers and symbols.
 fn tokens(text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     let mut rest = text.trim_start_matches(BLANK);
@@ -125,7 +129,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    /// The next token, empty at the end.
+    /// Returns the next token without consuming it, or an empty string at the end.
     fn peek(&self) -> &'a str {
         self.tokens.get(self.position).copied().unwrap_or_default()
     }
@@ -193,7 +197,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// `(a,b)`. An empty place between commas is the empty value; `()` lists none and is refused.
+    /// Parses `(a,b)`. An empty entry is the empty value, but `()` is an error.
     fn values(&mut self) -> Result<Vec<String>, Syntax> {
         let open = self.next();
         if open != "(" {

@@ -1,4 +1,4 @@
-//! Faults that are aimed at pods, and felt by everything on the nodes of these.
+//! Faults that target pods but affect everything on their nodes.
 
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -9,17 +9,17 @@ use super::reach::{ids, pods_on};
 use crate::fault::Spread;
 use crate::inventory::{Inventory, NodeId, PodId};
 
-/// Where the pods are that a fault draws, and how far it is felt there.
+/// Extends the draws of a fault from the selected pods to their nodes.
 pub(super) struct Around<'i> {
     pub(super) inventory: &'i Inventory,
     pub(super) spread: Spread,
-    /// Whether they may be on any node by the time they are drawn.
+    /// Whether selection happens later, when the pods may be on any node.
     pub(super) later: bool,
 }
 
 impl Around<'_> {
-    /// The draws that a draw comes to, with everybody who feels it. What has been told are the pods
-    /// that are selected.
+    /// Expands a draw to every pod that it affects. On entry, `summary` must hold the selected pods
+    /// as its candidates.
     pub(super) fn widen(&self, draw: Draw, told: &mut FaultReach) -> Vec<Draw> {
         if self.spread == Spread::Nobody || matches!(draw.victims, Victims::Nodes(_)) {
             return vec![draw];
@@ -61,8 +61,8 @@ impl Around<'_> {
         }
     }
 
-    /// A choice of pods as one of their nodes, and one of those who feel it alone. Where there are
-    /// both, either may be all that is drawn, which is a bound.
+    /// Splits a choice of pods into a choice of their nodes and a choice of the pods that are
+    /// affected alone. If both are non-empty, each gets the full count, which is an upper bound.
     fn parted(&self, choice: Choice) -> Vec<Victims> {
         let Choice { candidates, most } = choice;
         let nodes = self.nodes(&candidates);
@@ -72,8 +72,8 @@ impl Around<'_> {
         vec![Victims::Nodes(choice(nodes)), Victims::Pods(choice(alone))]
     }
 
-    /// A side of a partition with everybody who is cut off on it. So many draws take no more pods
-    /// than the fullest nodes host, and those that will yet come to one, which is a bound.
+    /// Expands one side of a partition to every pod that is cut off with it. The count is an upper
+    /// bound: the pods on the fullest nodes, plus those yet to be scheduled.
     fn side(&self, side: Choice) -> Choice {
         let nodes = self.nodes(&side.candidates).into_iter();
         let hosted: Vec<Vec<u32>> = nodes.map(|node| pods_on(self.inventory, node)).collect();
@@ -91,21 +91,22 @@ impl Around<'_> {
         }
     }
 
-    /// The nodes on which everything feels what befalls one of these pods.
+    /// Returns the nodes that are affected as a whole if one of these pods is hit.
     fn nodes(&self, pods: &[u32]) -> Vec<u32> {
         let hosts = pods.iter().map(|pod| self.hosts(*pod));
-        // Where pods may be anywhere, that is the same range for each of them.
+        // Pods that may be on any node all have the same range, so deduplicate first.
         let hosts = sorted(hosts.map(|it| (it.start, it.end)).collect());
         let nodes = hosts.into_iter().flat_map(|(start, end)| start..end);
         sorted(nodes.collect())
     }
 
-    /// Whether a pod has no node yet, or one that is gone: whichever is drawn, it is not among the pods of that.
+    /// Whether a pod has no node yet or its node is gone. No drawn node includes such a pod.
     fn is_nowhere(&self, pod: u32) -> bool {
         self.inventory.nodes_of(PodId(pod)).is_empty()
     }
 
-    /// The nodes on which everything may feel what befalls a pod; none where it is alone in that.
+    /// Returns the nodes that may be affected as a whole if the pod is hit; empty if only the pod
+    /// is.
     fn hosts(&self, pod: u32) -> Range<u32> {
         let pod = PodId(pod);
         if !self.spread.covers(self.inventory.pod(pod).host_network) {
@@ -126,7 +127,7 @@ mod tests {
     use crate::inventory::Origin;
     use crate::object::Object;
 
-    /// Pods by their names and those of their nodes.
+    /// Builds an inventory from pairs of pod name and node name.
     fn placed(pods: [(&str, &str); 3]) -> Inventory {
         let pods = pods.map(|(name, node)| {
             let pod = json!({"apiVersion": "v1", "kind": "Pod",

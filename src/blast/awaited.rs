@@ -1,4 +1,5 @@
-//! Whom a fault does not find now and may hit later: it stays armed while it matches nothing, or strikes again by itself.
+//! Workloads that a fault does not match now but may hit later, because it stays armed while it
+//! matches nothing or repeats on its own.
 
 use super::draw::sorted;
 use super::radius::FaultReach;
@@ -6,7 +7,8 @@ use crate::fault::{Aim, OwnerQuery, PodQuery, Scaling, Selection, Target};
 use crate::inventory::{EmptyWorkload, GroupId, Inventory, View};
 use crate::selector::LabelSelector;
 
-/// A selection that matches nothing is not harmless: it stays armed, and pods that match may come.
+/// Marks a fault that matches nothing as armed and records what it could hit. An empty selection is
+/// not harmless, because matching pods may appear.
 pub(super) fn arm(targets: &[&Target], inventory: &Inventory, told: &mut FaultReach, empty: bool) {
     if !empty || targets.iter().all(|target| is_spent(target)) {
         return;
@@ -22,15 +24,15 @@ pub(super) fn arm(targets: &[&Target], inventory: &Inventory, told: &mut FaultRe
     told.empty = sorted(std::mem::take(&mut told.empty));
 }
 
-/// Whether whatever comes later is spared: a pod that does not put up with a taint is not placed
-/// where there is one.
+/// Whether the target spares all future pods. A pod is not scheduled onto a node whose taint it
+/// does not tolerate.
 fn is_spent(target: &Target) -> bool {
     let queries = &target.selection.queries;
     !queries.is_empty() && queries.iter().all(|query| query.expelled_by.is_some())
 }
 
-/// The groups that live where the selection looks: labels and states may change, namespaces and
-/// names do not, and no workload loses a pod by being scaled up.
+/// Returns the groups within the scope of the selection. Labels and states may change, but
+/// namespaces and names do not. Scaling a workload up never removes a pod.
 fn addressable(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
     let any = |owner: &OwnerQuery| {
         let scaled = owner.scaled.as_ref()?;
@@ -61,8 +63,8 @@ fn addressable(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
     found.chain(paused.map(|(id, _)| *id)).collect()
 }
 
-/// What strikes again by itself finds those too that have no pods now, whatever it matches already. Nobody is asked
-/// again when they have some.
+/// Records the workloads without pods that a self-repeating fault would match, even if it already
+/// matches others. No admission request is made when they get pods.
 pub(super) fn await_pods(aim: &Aim, inventory: &Inventory, told: &mut FaultReach) {
     let (Aim::Pods(target) | Aim::Each { target, .. }) = aim else {
         return;
@@ -79,7 +81,7 @@ pub(super) fn await_pods(aim: &Aim, inventory: &Inventory, told: &mut FaultReach
     told.empty = empty.map(|(at, _)| at).collect();
 }
 
-/// The workloads without pods that live where the selection looks.
+/// Returns the indexes of the workloads without pods that are within the scope of the selection.
 fn without_pods(selection: &Selection, inventory: &Inventory) -> Vec<usize> {
     let all = inventory.empty_workloads().iter().enumerate();
     let found = all.filter(|(_, it)| inventory.could_match(selection, &it.group));
@@ -131,7 +133,7 @@ mod tests {
         assert!(!waits(Some(taint)));
     }
 
-    /// A Deployment of so many pods, and nothing else.
+    /// Builds an inventory with a single Deployment.
     fn deployed(replicas: u32) -> Inventory {
         let api = json!({"apiVersion": "apps/v1", "kind": "Deployment",
             "metadata": {"name": "api", "namespace": "web"},

@@ -1,4 +1,4 @@
-//! A cut between two sides, one of which may be the API server.
+//! Network partitions between two sides, either of which may include the API server.
 
 use std::collections::BTreeSet;
 
@@ -9,12 +9,13 @@ use super::radius::FaultReach;
 use crate::fault::Selection;
 use crate::inventory::{GroupId, Inventory, PodId};
 
-/// Labels that tell who answers as the API server.
+/// Labels that identify API server pods.
 const API_SERVERS: &[(&str, &[&str])] =
     &[("component", &["kube-apiserver"]), ("apiserver", &["true"])];
 
-/// Whom a cut between two sides hits, the second of which is selected by `far`. Members that ask the API server who leads
-/// are lost without it, although nobody of their database is at the other end. API servers may be on both sides.
+/// Returns the victims of a partition whose second side is selected by `far`. Members that use the
+/// API server for leader election are lost when cut off from it, even if no member of their
+/// database is on the other side. API servers may be on both sides.
 pub(super) fn cut_apart(
     (mut from, mut to): (Choice, Choice),
     far: &Selection,
@@ -40,8 +41,9 @@ pub(super) fn cut_apart(
     victims
 }
 
-/// Takes those from one side who are lost because they ask the API server beyond the cut who leads. Where others of their
-/// database are there too, the cut itself tells what is lost.
+/// Removes from `side`, and returns, the members that are lost because they elect their leader
+/// through an API server on the other side. If their database has members on that side too, the
+/// partition itself accounts for the loss.
 fn without_leader(
     side: &mut Choice,
     beyond: &Choice,
@@ -59,7 +61,8 @@ fn without_leader(
     let member = all.find(|pod| is_alone(pod) && asks(pod))?;
     told.cuts
         .push(leaderless(&inventory.pod(PodId(member)).name));
-    // Of those who are drawn from together any may be the one: apart, each part would be drawn from as often.
+    // If only some candidates are drawn, move them together: split up, each part would get the full
+    // count.
     let some = side.candidates.len() > side.most as usize;
     let all = std::mem::take(&mut side.candidates).into_iter();
     let (lost, rest): (Vec<u32>, Vec<u32>) =

@@ -1,26 +1,26 @@
-//! What a fault may draw: candidates, how many of them, and how often.
+//! The draws of a fault: its candidates, how many are picked, and how often.
 
 use std::cmp::Ordering;
 
-/// Some of the candidates, any of them, without replacement.
+/// Any subset of the candidates up to a maximum size, drawn without replacement.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Choice {
     /// The ids that may be drawn, ascending and distinct.
     pub candidates: Vec<u32>,
-    /// The most that are drawn; may exceed the candidates.
+    /// Maximum number drawn; may exceed the number of candidates.
     pub most: u32,
 }
 
-/// What one fault may draw.
+/// The possible victims of one fault.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Draw {
-    /// Who may be hit.
+    /// Pods or nodes that may be hit.
     pub victims: Victims,
-    /// How many independent draws may be in effect together.
+    /// Number of independent draws that may be in effect at the same time.
     pub copies: u32,
 }
 
-/// Who one draw may hit.
+/// Pods or nodes that one draw may hit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Victims {
     /// Pods.
@@ -34,18 +34,18 @@ pub enum Victims {
     },
     /// Nodes, and with each node every pod on it.
     Nodes(Choice),
-    /// Sets of pods, drawn independently, but no more than so many pods in all.
+    /// Sets of pods that are drawn from independently, with a limit on the total.
     Each {
         /// The sets.
         sets: Vec<Choice>,
-        /// The most in all.
+        /// Maximum number of pods over all sets.
         most: u32,
     },
 }
 
 impl Draw {
-    /// The same draw with a partition as two draws, one a side: both sides are hit, though the
-    /// group loses one.
+    /// Splits a partition into one draw per side, and returns other draws unchanged. Both sides are
+    /// hit, although a group loses only one.
     #[must_use]
     pub fn sides(&self) -> Vec<Self> {
         let copies = self.copies;
@@ -61,8 +61,8 @@ impl Draw {
 }
 
 impl Choice {
-    /// The same choice over positions in `ids`: what lies outside is left out, the number drawn
-    /// stays, because every draw may land inside.
+    /// Restricts the choice to `ids` and renumbers it by position in `ids`. The count stays the
+    /// same, because every pick may land inside.
     pub(super) fn within(&self, ids: &[u32]) -> Self {
         Self {
             candidates: positions(ids, &self.candidates),
@@ -70,7 +70,8 @@ impl Choice {
         }
     }
 
-    /// The same choice made `copies` times: the union may be any set of that many times the size.
+    /// Returns the choice made `copies` times. The union may be any set up to `copies` times the
+    /// size.
     pub(super) fn repeated(self, copies: u32) -> Self {
         Self {
             most: self.most.saturating_mul(copies),
@@ -78,8 +79,8 @@ impl Choice {
         }
     }
 
-    /// Draws from several sets, of at most so many in all, as plain choices. Where both bind, the
-    /// lower of them alone counts, which is a bound.
+    /// Converts draws from several sets, limited to `max_total` pods, into plain choices. If both
+    /// the per-set limits and the total apply, only the lower one is used, which is an upper bound.
     pub(super) fn of_each(sets: Vec<Self>, most: u32, copies: u32) -> Vec<Self> {
         let all = sorted(
             sets.iter()
@@ -99,8 +100,8 @@ impl Choice {
         }]
     }
 
-    /// As many of those that are wanted as so many copies of it draw, whichever: where nobody else
-    /// draws, any are as good as any others.
+    /// Returns as many wanted candidates as `copies` draws can take. Without competing draws, it
+    /// does not matter which.
     pub(super) fn taken(&self, copies: u32, wanted: impl Fn(u32) -> bool) -> Vec<u32> {
         let wanted = self.candidates.iter().copied().filter(|id| wanted(*id));
         wanted
@@ -114,17 +115,17 @@ impl Choice {
     }
 }
 
-/// The distinct items, ascending.
+/// Sorts and deduplicates `items`.
 pub(super) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
     items.sort_unstable();
     items.dedup();
     items
 }
 
-/// The positions in `ids` of the values that are also in `others`; both ascending.
+/// Returns the positions in `ids` of the values that are also in `others`. Both must be sorted.
 ///
-/// Each list in turn leaps to the other's value, so the work follows the shorter list even when
-/// the longer one has a hundred thousand entries.
+/// Uses galloping search on both lists, so the cost follows the shorter one even when the longer
+/// has a hundred thousand entries.
 pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
     let mut found = Vec::with_capacity(ids.len().min(others.len()));
     let (mut at, mut other) = (0, 0);
@@ -142,7 +143,7 @@ pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
     found
 }
 
-/// The first position from `start` on whose value is not below `value`.
+/// Returns the first position at or after `start` whose value is at least `value`.
 fn leap(ids: &[u32], start: usize, value: u32) -> usize {
     let is_below = |id: &u32| *id < value;
     let (mut low, mut step) = (start, 1);

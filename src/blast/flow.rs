@@ -1,23 +1,24 @@
-//! The largest union of several draws, as a maximum flow.
+//! Computes the largest union of several draws as a maximum flow.
 //!
-//! Water flows from each draw (at most as much as it draws) to the items it may draw, and from
-//! each item one drop to the sea. A flow is a joint draw in which no item is drawn twice, so the
-//! largest flow is the largest union. Items that the same draws can reach are interchangeable and
-//! flow together as one class: the network has a few nodes however many items there are.
+//! The source feeds each draw with the number of items it may take, each draw is connected to its
+//! candidates, and each item has capacity 1 to the sink. A flow is a joint draw in which no item is
+//! drawn twice, so the maximum flow is the largest union. Items reachable by the same draws are
+//! interchangeable and are merged into one class, so the network stays small however many items
+//! there are.
 
-/// At most `most` of the items in `among`.
+/// A draw of at most `limit` of the items in `candidates`.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Pick<'a> {
-    /// The items.
+    /// Items that may be taken.
     pub(super) among: &'a [u32],
-    /// How many of them.
+    /// Maximum number of items taken.
     pub(super) most: u32,
 }
 
-/// The items a union is measured by.
+/// The items that count towards the size of a union.
 #[derive(Debug, Clone)]
 pub(super) struct Demand {
-    /// For every item, whether it counts.
+    /// Whether each item counts.
     pub(super) wanted: Vec<bool>,
     /// An item that must be in the union; it counts too.
     pub(super) first: Option<u32>,
@@ -29,30 +30,30 @@ impl Demand {
         self.wanted[item as usize]
     }
 
-    /// How many of `items` count.
+    /// Returns how many of `items` count.
     pub(super) fn count(&self, items: &[u32]) -> u32 {
         length(items.iter().filter(|item| self.wants(**item)))
     }
 
-    /// Counts `item` no longer.
+    /// Stops counting `item`.
     pub(super) fn drop(&mut self, item: u32) {
         self.wanted[item as usize] = false;
         self.first = self.first.filter(|first| *first != item);
     }
 }
 
-/// How many there are.
+/// Counts the items, saturating at `u32::MAX`.
 pub(super) fn length<T>(items: impl Iterator<Item = T>) -> u32 {
     items.fold(0, |count: u32, _| count.saturating_add(1))
 }
 
-/// One of the largest sets of wanted items that the picks can take together; `None` when they
-/// cannot take the item that must be in it.
+/// Returns a largest set of wanted items that the picks can take together, or `None` if they cannot
+/// take the required item.
 pub(super) fn largest_union(picks: &[Pick<'_>], mut demand: Demand) -> Option<Vec<u32>> {
     let mut taken = Vec::new();
     let contested = take_whole(picks, &mut demand, &mut taken);
     if let ([] | [_], None) = (contested.as_slice(), demand.first) {
-        // Nobody else takes from it: any of its items are as good as any others.
+        // With no competing pick, it does not matter which items are taken.
         let alone = contested.iter().flat_map(|pick| {
             let wanted = pick.among.iter().filter(|item| demand.wants(**item));
             wanted.take(pick.most as usize)
@@ -73,8 +74,8 @@ pub(super) fn largest_union(picks: &[Pick<'_>], mut demand: Demand) -> Option<Ve
     Some(taken)
 }
 
-/// Lets each pick that can take all it reaches do so, which no better union forbids; what is left
-/// is for the others to share.
+/// Takes all wanted candidates of each pick that has the capacity for them, which never makes the
+/// union smaller. Returns the remaining picks, which share the rest.
 fn take_whole<'a>(picks: &[Pick<'a>], demand: &mut Demand, taken: &mut Vec<u32>) -> Vec<Pick<'a>> {
     let mut contested = Vec::new();
     for pick in picks {
@@ -92,35 +93,37 @@ fn take_whole<'a>(picks: &[Pick<'a>], demand: &mut Demand, taken: &mut Vec<u32>)
     contested
 }
 
-/// Items that the same picks reach.
+/// Items that are reachable by the same picks.
 #[derive(Debug, Clone, Default)]
 struct Class {
-    /// Those picks, ascending.
+    /// Indexes of those picks, ascending.
     picks: Vec<usize>,
-    /// How many items each of those picks takes.
+    /// Number of items assigned to each of those picks.
     held: Vec<u32>,
-    /// How many items are not taken.
+    /// Number of items not yet taken.
     open: u32,
-    /// How many items are taken.
+    /// Number of items taken.
     full: u32,
 }
 
-/// How a search came to a pick: `class` reaches it, and would give up `instead` for it.
+/// A step of the path search: `class` reaches the pick, and would move items to it from the pick
+/// `replaces`.
 #[derive(Debug, Clone, Copy)]
 struct Step {
     class: usize,
     instead: Option<usize>,
 }
 
-/// The network.
+/// The flow network.
 struct Flow {
     classes: Vec<Class>,
     class_of: Vec<usize>,
-    /// How many more items each pick may take.
+    /// Remaining capacity of each pick.
     room: Vec<u32>,
     /// The classes that each pick takes from.
     holders: Vec<Vec<usize>>,
-    /// Picks from which no path leads to room: a search has failed there, so all later ones would.
+    /// Picks with no path to spare capacity. A search has failed there, so all later ones would
+    /// too.
     closed: Vec<bool>,
 }
 
@@ -145,7 +148,7 @@ impl Flow {
         flow
     }
 
-    /// Parts each class into what the pick reaches and what it does not.
+    /// Splits each class into the items that the pick reaches and those it does not.
     fn part<'i>(&mut self, pick: usize, reached: impl Iterator<Item = &'i u32>) {
         let classes = &mut self.classes;
         let mut twins = vec![None; classes.len()];
@@ -167,8 +170,8 @@ impl Flow {
         }
     }
 
-    /// Takes as many items of the class as can be, by shortest augmenting paths. What a class has
-    /// it keeps; what it cannot get now it cannot get later.
+    /// Takes as many items of the class as possible, using shortest augmenting paths. Taken items
+    /// stay taken, and an item that cannot be taken now cannot be taken later.
     fn satisfy(&mut self, class: usize) {
         while self.classes[class].open > 0 {
             let mut steps = vec![None; self.room.len()];
@@ -179,15 +182,15 @@ impl Flow {
         }
     }
 
-    /// Remembers where a search failed.
+    /// Marks the picks that a failed search visited.
     fn close(&mut self, steps: &[Option<Step>]) {
         for (closed, step) in self.closed.iter_mut().zip(steps) {
             *closed |= step.is_some();
         }
     }
 
-    /// The shortest way from a class to a pick with room, through picks that other classes can
-    /// give up.
+    /// Finds the shortest path from a class to a pick with spare capacity, through picks that other
+    /// classes can release.
     fn path(&self, class: usize, steps: &mut [Option<Step>]) -> Option<usize> {
         let mut reached = Vec::with_capacity(steps.len());
         let instead = None;
@@ -265,7 +268,7 @@ impl Flow {
         }
     }
 
-    /// Adds the taken items: of each class as many as flow, whichever.
+    /// Appends the taken items: from each class, as many arbitrary items as its flow.
     fn collect(mut self, demand: &Demand, taken: &mut Vec<u32>) {
         for (item, class) in (0..).zip(&self.class_of) {
             let full = &mut self.classes[*class].full;
@@ -277,7 +280,7 @@ impl Flow {
     }
 }
 
-/// The path that ends at `end`, backwards: each pick and the step that led to it.
+/// Walks the path backwards from `end`, yielding each pick and the step that led to it.
 fn trace(end: usize, steps: &[Option<Step>]) -> impl Iterator<Item = (usize, Step)> {
     let at = |pick: usize| steps[pick].map(|step| (pick, step));
     std::iter::successors(at(end), move |(_, step)| step.instead.and_then(at))
@@ -287,7 +290,7 @@ fn trace(end: usize, steps: &[Option<Step>]) -> impl Iterator<Item = (usize, Ste
 mod tests {
     use super::*;
 
-    /// How many items the picks take together, each at most so many of its own. The first item is one of them.
+    /// Returns the size of the largest union of the picks that includes item 0.
     fn taken(picks: &[(&[u32], u32)]) -> usize {
         let picks = picks.iter().map(|&(among, most)| Pick { among, most });
         let picks: Vec<Pick<'_>> = picks.collect();
@@ -302,7 +305,7 @@ mod tests {
     fn a_pick_gives_up_what_another_can_take() {
         // The first pick leaves item 0 to the second.
         assert_eq!(taken(&[(&[0, 1], 1), (&[0, 2], 1), (&[2], 1)]), 3);
-        // It leaves two that are alike to two others, one after the other.
+        // It leaves two items of the same class to two other picks, one after the other.
         let alike: [(&[u32], u32); 4] = [
             (&[1, 2, 3, 4], 2),
             (&[1, 2], 1),
@@ -310,7 +313,7 @@ mod tests {
             (&[0, 3, 4], 1),
         ];
         assert_eq!(taken(&alike), 5);
-        // The same of two that are not alike.
+        // Likewise for two items of different classes.
         let unlike: [(&[u32], u32); 5] = [
             (&[1, 2, 3, 4], 2),
             (&[1, 5], 1),
@@ -323,7 +326,7 @@ mod tests {
 
     #[test]
     fn a_pick_gives_up_an_item_once() {
-        // The second has room for more, but the first has nothing left for it.
+        // The second pick has spare capacity, but the first has nothing left to release.
         assert_eq!(taken(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]), 4);
     }
 

@@ -6,7 +6,7 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 
 const NAME: &str = "app.kubernetes.io/name";
 
-/// What the pods of a database's operator are called, by the API group of the database.
+/// `app.kubernetes.io/name` values of operator pods, by the API group of the database.
 const OPERATORS: &[(&str, &[&str])] = &[
     ("acid.zalan.do", &["postgres-operator"]),
     ("k8s.mariadb.com", &["mariadb-operator"]),
@@ -34,13 +34,13 @@ const OPERATORS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Labels that tell who resolves names.
+/// Labels that identify cluster DNS pods.
 pub(super) const RESOLVERS: &[(&str, &[&str])] = &[
     ("k8s-app", &["kube-dns", "coredns", "node-local-dns"]),
     (NAME, &["coredns"]),
 ];
 
-/// The pods of a database's operator, where that is known.
+/// Returns the pods of a database's operator, if the operator is recognized.
 pub(super) fn operators(inventory: &Inventory, group: &Group) -> Vec<PodId> {
     let row = OPERATORS
         .iter()
@@ -48,7 +48,7 @@ pub(super) fn operators(inventory: &Inventory, group: &Group) -> Vec<PodId> {
     row.map_or_else(Vec::new, |row| labelled(inventory, &[(NAME, row.1)]))
 }
 
-/// The pods with one of these values of one of these labels, in any namespace.
+/// Returns the pods, in any namespace, that have one of these labels with one of its values.
 pub(super) fn labelled(inventory: &Inventory, labels: &[(&str, &[&str])]) -> Vec<PodId> {
     let query = |(key, values): &(&str, &[&str])| {
         let requirement = Requirement {

@@ -1,4 +1,4 @@
-//! What draws do to one database or workload, or to one budget.
+//! Computes the impact of draws on one database, workload or PodDisruptionBudget.
 
 use std::cmp::Reverse;
 
@@ -10,15 +10,15 @@ use super::reach::{Reach, distinct, ids};
 use crate::fault::Effect;
 use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Quorum, Writer};
 
-/// Everything in play: the experiment's own faults, and those live already.
+/// The faults of the experiment together with those that are already live.
 pub(super) struct Play<'a> {
     inventory: &'a Inventory,
     own: &'a [Reach],
     /// The live experiments, each with its faults.
     live: &'a [Vec<Reach>],
-    /// By all of them pods are lost.
+    /// Draws that take pods down, from all experiments.
     losses: Vec<Draw>,
-    /// By the experiment's own ones pods are hit.
+    /// Draws that hit pods, from this experiment only.
     pub(super) hits: Vec<Draw>,
 }
 
@@ -48,7 +48,7 @@ impl<'a> Play<'a> {
         length(pods.iter().filter(|pod| self.healthy(pod.0)))
     }
 
-    /// What the faults do to the group.
+    /// Computes the impact of the faults on a group.
     pub(super) fn impact(&self, id: GroupId) -> Impact {
         let group = self.inventory.group(id);
         let members = &group.members;
@@ -91,7 +91,7 @@ impl<'a> Play<'a> {
         }
     }
 
-    /// How many of the members some fault of this experiment selects.
+    /// Counts the members that some fault of this experiment selects.
     fn candidates(&self, members: &[PodId]) -> u32 {
         let selected = |pod: &&PodId| {
             let mut reaches = self.own.iter();
@@ -100,7 +100,7 @@ impl<'a> Play<'a> {
         length(members.iter().filter(selected))
     }
 
-    /// Which faults can hit these pods, and with which effects.
+    /// Returns the indexes of the faults that can hit these pods, and their effects.
     fn effects(&self, members: &[PodId]) -> (Vec<usize>, Vec<Effect>) {
         let effect = |reach: &'a Reach| reach.effect_on(members);
         let reaching = self.own.iter().map(effect).enumerate();
@@ -110,8 +110,8 @@ impl<'a> Play<'a> {
         (faults, sorted(effects))
     }
 
-    /// The healthy standbys left in the worst draw that takes a writer down or slows one. Where
-    /// every member may be the writer, none of them is known to take over.
+    /// Returns the number of healthy standbys left in the worst draw that takes down or degrades a
+    /// primary. If any member may be the primary, none is known to be able to take over.
     fn standbys_left(
         &self,
         database: &Database,
@@ -128,13 +128,14 @@ impl<'a> Play<'a> {
         if !self.slows(members, writers) {
             return losses.standbys_left(&ids(writers), &standbys);
         }
-        // A slow writer is lost with no pod, so that every draw may be the one that slows it.
+        // Degrading the primary takes no pod down, so it can coincide with any draw.
         let is_standby = |pod: u32| standbys.binary_search(&pod).is_ok();
         let lost = losses.loss(is_standby).lost;
         Some(length(standbys.iter()).saturating_sub(lost))
     }
 
-    /// Whether a fault in play can hit a writer without taking it down.
+    /// Whether any fault, of this experiment or a live one, can hit a primary without taking it
+    /// down.
     fn slows(&self, members: &[PodId], writers: &[PodId]) -> bool {
         let live = self.live.iter().map(Vec::as_slice);
         let mut sets = [self.own].into_iter().chain(live);
@@ -148,8 +149,9 @@ impl<'a> Play<'a> {
         })
     }
 
-    /// What the worst case leaves of a budget; `None` where no fault that takes pods down reaches
-    /// it. Whether a cut takes its pods down, their databases and workloads decide.
+    /// Returns the worst case for a PodDisruptionBudget, or `None` if no fault that takes pods down
+    /// reaches it. Whether a partition takes its pods down depends on their databases and
+    /// workloads.
     pub(super) fn budget(&self, index: usize) -> Option<BudgetImpact> {
         let budget = self.inventory.budgets().get(index)?;
         let kin = self.kin(&budget.pods);
@@ -173,7 +175,7 @@ impl<'a> Play<'a> {
         })
     }
 
-    /// These pods, and the members of their databases and workloads.
+    /// Returns these pods and all members of their databases and workloads.
     fn kin(&self, pods: &[PodId]) -> Vec<PodId> {
         let groups = pods.iter().map(|pod| self.inventory.pod(*pod).group);
         let groups = sorted(groups.collect()).into_iter();
@@ -182,7 +184,8 @@ impl<'a> Play<'a> {
     }
 }
 
-/// The draws by which one experiment takes pods down; of faults that share one, the worst counts.
+/// Returns the draws by which one experiment takes pods down. Of faults that share a draw, the
+/// worst counts.
 fn losses(reaches: &[Reach]) -> Vec<Draw> {
     let taking = reaches.iter().filter(|reach| reach.takes_down());
     let mut taking: Vec<&Reach> = taking.collect();
@@ -192,8 +195,8 @@ fn losses(reaches: &[Reach]) -> Vec<Draw> {
         .collect()
 }
 
-/// Whether another fault takes down all that this one hits, because they share a draw. Of a cut it
-/// would be one side only.
+/// Whether a fault that shares this one's draw takes down every pod it hits. False for a partition,
+/// which takes down only one side.
 fn takes_all_hit(reach: &Reach, all: &[Reach]) -> bool {
     let sharing = |other: &&Reach| other.same_draw == reach.same_draw;
     let mut sharing = all.iter().filter(sharing);
@@ -201,8 +204,8 @@ fn takes_all_hit(reach: &Reach, all: &[Reach]) -> bool {
     !reach.draws.iter().any(cut) && sharing.any(Reach::takes_down)
 }
 
-/// Whether a member that may be writing can be hit. Where every member may be, and a majority
-/// keeps the database serving, the quorum decides instead.
+/// Whether a member that may be the primary can be hit. If any member may be the primary and a
+/// majority keeps the database serving, the quorum check decides instead.
 fn hits_writer(database: &Database, hit: &Problem) -> bool {
     let hits = |writers: &[PodId]| {
         let writes = |pod: u32| writers.contains(&PodId(pod));

@@ -1,8 +1,9 @@
-//! Which members of databases a NetworkPolicy would newly cut off, and from whom.
+//! Finds the database members that a NetworkPolicy would newly cut off, and from what.
 //!
-//! A policy is held against those in force: only what passed before and is blocked after counts, so
-//! that the policies of an application, which keep its database together, harm nobody. What may have
-//! passed before is what passes without a policy of its name, and what passes with the one there is.
+//! The policy is compared with those in force: only traffic that was allowed before and is blocked
+//! after counts. An application's own policies, which keep its database connected, are therefore
+//! harmless. Traffic counts as allowed before if it passes either with or without the existing
+//! policy of the same name.
 
 use std::cell::{OnceCell, RefCell};
 
@@ -13,27 +14,28 @@ use crate::fault::{Isolation, NetworkPolicy, Peer, Port, PortNumber, Rule, Ties}
 use crate::inventory::{ContainerPort, Group, Inventory, PodId, Side, Traffic};
 use crate::object::place;
 
-/// Those who are cut off.
+/// The members that a policy cuts off.
 #[derive(Debug, Default)]
 pub(super) struct Severed {
     /// Members that the policy selects, or selected before it was changed.
     pub(super) from: Vec<PodId>,
-    /// Whom the database loses with them, or in their place: the members at the other end where they
-    /// go on serving, else themselves.
+    /// Members that the database loses with them or instead of them: the peers at the other end if
+    /// the selected members keep serving, otherwise those members themselves.
     pub(super) to: Vec<PodId>,
-    /// What is cut, a sentence for the first of each kind.
+    /// Descriptions of the lost connections, for the first of each kind.
     pub(super) cuts: Vec<String>,
 }
 
-/// Ports at which API servers answer.
+/// Ports on which API servers listen.
 const API_SERVER: &[u32] = &[443, 6443, 8443, 16443];
 const DNS: &[u32] = &[53];
-/// The same where nobody is known who resolves names, as in OpenShift: there the pods that do have a port of their own.
+/// DNS ports to assume if no DNS pods are recognized, as on OpenShift, whose DNS pods use a port of
+/// their own.
 const DNS_OF_ANYBODY: &[u32] = &[53, 5353];
-/// What the names of those ports have in them: `dns`, `dns-local`, `udp-53`.
+/// Substrings of the names of DNS ports: `dns`, `dns-local`, `udp-53`.
 const NAMES_OF_DNS: &[&str] = &["dns", "53"];
 
-/// API groups of databases whose members ask the API server who leads.
+/// API groups of databases that use the API server for leader election.
 pub(super) const LED_BY_API_SERVER: &[&str] = &[
     "acid.zalan.do",
     "pgv2.percona.com",
@@ -41,7 +43,7 @@ pub(super) const LED_BY_API_SERVER: &[&str] = &[
     "postgresql.cnpg.io",
 ];
 
-/// Who would be cut off. Costs nothing where the policy selects no member of a database.
+/// Returns the members that would be cut off. Cheap if the policy selects no database member.
 pub(super) fn severed(isolation: &Isolation, inventory: &Inventory) -> Severed {
     sever_all(isolation, inventory, false)
 }
@@ -56,7 +58,7 @@ fn sever_all(isolation: &Isolation, inventory: &Inventory, expects_clients: bool
     let policy = &isolation.policy;
     let place = place(&policy.namespace);
     let mut known = inventory.network_policies_in(place).iter();
-    // Whom it selects no longer may have been let through by it alone.
+    // Pods that it no longer selects may have depended on it alone for their allowed traffic.
     let earlier = known.find(|other| other.name == policy.name);
     let selects = |pod: &PodId| {
         let labels = &inventory.pod(*pod).labels;
@@ -81,26 +83,26 @@ fn sever_all(isolation: &Isolation, inventory: &Inventory, expects_clients: bool
     severed
 }
 
-/// What it means for a member to be cut off from the API server.
+/// Describes a member that is cut off from the API server.
 pub(super) fn leaderless(name: &str) -> String {
-    format!("{name} could no longer reach the API server, which says who leads")
+    format!("{name} could no longer reach the API server, which it needs for leader election")
 }
 
-/// The traffic of one database before and after.
+/// The traffic of one database before and after a policy is applied.
 struct Change<'c> {
     inventory: &'c Inventory,
     policy: &'c NetworkPolicy,
     group: &'c Group,
-    /// The pods of its operator, which looks after it and is no client.
+    /// Pods of the database's operator, which do not count as clients.
     operators: Vec<PodId>,
-    /// Who resolves names, where that is known: asked for by most members, and looked up once.
+    /// Recognized DNS pods. Most members need them, so they are looked up once.
     resolvers: OnceCell<Vec<PodId>>,
     before: [Traffic<'c>; 2],
     /// With this policy alone, and with the other policies of the same input.
     after: [Traffic<'c>; 2],
     /// True if a selector that matches no pod counts as a client.
     expects_clients: bool,
-    /// The peers of which it is known whether they are clients.
+    /// Cached results of `is_client`.
     clients: RefCell<Vec<(&'c Peer, bool)>>,
 }
 
@@ -137,7 +139,7 @@ impl<'c> Change<'c> {
         }
     }
 
-    /// Whether something passed before and is blocked after.
+    /// Whether some traffic was allowed before and is blocked after.
     fn is_new(&self, passes: impl Fn(&Traffic<'c>) -> bool) -> bool {
         !self.after.iter().any(&passes) && self.before.iter().any(passes)
     }
@@ -162,7 +164,7 @@ impl<'c> Change<'c> {
         }
     }
 
-    /// What a member would lose without which it does not serve.
+    /// Returns the lost connections without which a member cannot serve.
     fn vital(&self, pod: PodId, severed: &mut Severed) -> Vec<(Tie, String)> {
         let name = &self.inventory.pod(pod).name;
         let mut cut = Vec::new();
@@ -191,12 +193,12 @@ impl<'c> Change<'c> {
         cut
     }
 
-    /// What a member would lose without which it does not recover.
+    /// Returns the lost connections without which a member cannot recover.
     fn helpful(&self, pod: PodId) -> Vec<(Tie, String)> {
         let name = &self.inventory.pod(pod).name;
         let mut cut = Vec::new();
         if self.group.members.len() > 1 && self.is_new(|traffic| self.resolves(traffic, pod)) {
-            let sentence = format!("{name} could no longer resolve names");
+            let sentence = format!("{name} could no longer resolve DNS names");
             cut.push((Tie::Names, sentence));
         }
         let comes_in = self.policy.ingress.is_some();
@@ -230,7 +232,7 @@ impl<'c> Change<'c> {
         ))
     }
 
-    /// Whether any client may reach a member: a pod outside the database, or anybody outside the
+    /// Whether any client can reach a member: a pod outside the database, or a client outside the
     /// cluster.
     fn is_reached(&self, traffic: &Traffic<'c>, pod: PodId) -> bool {
         let own = self.group.members.len() + self.operators.len();
@@ -247,7 +249,8 @@ impl<'c> Change<'c> {
         rules.iter().any(lets)
     }
 
-    /// Whether a peer is a client, or may be one. It is the same for every member, and asked once.
+    /// Whether a peer is or may be a client. The result is the same for every member, so it is
+    /// cached.
     fn is_client(&self, traffic: &Traffic<'c>, policy: &NetworkPolicy, peer: &'c Peer) -> bool {
         let known = |known: &&(&Peer, bool)| std::ptr::eq(known.0, peer);
         let found = self.clients.borrow().iter().find(known).map(|it| it.1);
@@ -261,7 +264,8 @@ impl<'c> Change<'c> {
         })
     }
 
-    /// Whether a member may ask who resolves names. Where it is not known who does, any pod of another namespace may.
+    /// Whether a member can reach the cluster DNS. If no DNS pods are recognized, any pod in
+    /// another namespace may be one.
     fn resolves(&self, traffic: &Traffic<'c>, pod: PodId) -> bool {
         let Some(rules) = traffic.rules(Side::Egress, pod) else {
             return true;
@@ -288,7 +292,7 @@ impl<'c> Change<'c> {
     }
 }
 
-/// What is cut.
+/// Kind of connection that a member loses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Tie {
     Member,
@@ -307,7 +311,8 @@ fn or_unknown(ports: &[ContainerPort]) -> Vec<Option<&ContainerPort>> {
     }
 }
 
-/// Whether a member may ask the API server, which only addresses lead to.
+/// Whether a member can reach the API server, which only IP addresses can select, not pod
+/// selectors.
 fn asks_the_api_server(traffic: &Traffic<'_>, pod: PodId) -> bool {
     let Some(rules) = traffic.rules(Side::Egress, pod) else {
         return true;
@@ -319,7 +324,7 @@ fn asks_the_api_server(traffic: &Traffic<'_>, pod: PodId) -> bool {
     rules.iter().any(|(_, rule)| lets(rule))
 }
 
-/// Whether a peer is a block of addresses, behind which anybody may be.
+/// Whether a peer is an `ipBlock`, which may contain any endpoint.
 fn is_block(peer: &Peer) -> bool {
     match peer {
         Peer::Pods { .. } => false,
@@ -335,8 +340,9 @@ fn is_elsewhere(peer: &Peer) -> bool {
     }
 }
 
-/// Whether one of the numbers is among the ports of a protocol, or a name with one of these words in it. A name is that of
-/// a port of the pod at the other end, so that none leads to an API server.
+/// Whether `ports` include, for the protocol, one of the numbers or a named port that contains one
+/// of the substrings. A name refers to a port of the destination pod, so it never matches an API
+/// server.
 fn covers(ports: &[Port], (protocol, numbers): (&str, &[u32]), words: &[&str]) -> bool {
     let covers = |port: &Port| match &port.number {
         PortNumber::Any => true,
@@ -376,7 +382,7 @@ mod tests {
         Object::new(policy).unwrap()
     }
 
-    /// What a policy would cut among these pods, and beside these policies.
+    /// Returns the connections that `policy` would cut, given these pods and existing policies.
     fn cuts(world: &[Object], policy: &Object, ties: Ties) -> Vec<String> {
         let policy = NetworkPolicy::read(policy).unwrap();
         let inventory = Inventory::from_objects(world, Origin::Recorded);
@@ -404,7 +410,7 @@ mod tests {
             policy("shut", &json!({"podSelector": {}})),
             policy("x", &json!({"podSelector": {}, "ingress": [{}]})),
         ];
-        // It alone let anybody in.
+        // It was the only policy that allowed ingress.
         let told = ["no client could reach pg-1 any more"];
         assert_eq!(cuts(&world, &policy("x", &others), Ties::Vital), told);
     }
@@ -420,7 +426,7 @@ mod tests {
         };
         assert!(cut(&json!({"namespaceSelector": {}})).is_empty());
         assert!(cut(&json!({"ipBlock": {"cidr": "10.0.0.0/8"}})).is_empty());
-        let told = ["pg-1 could no longer resolve names"];
+        let told = ["pg-1 could no longer resolve DNS names"];
         assert_eq!(cut(&json!({"podSelector": {}})), told);
     }
 
@@ -461,7 +467,7 @@ mod tests {
         };
         assert_eq!(cut("TCP", "postgresql", Ties::Vital), [leaderless("pg-1")]);
         assert!(cut("UDP", "dns", Ties::Helpful).is_empty());
-        let told = ["pg-1 could no longer resolve names"];
+        let told = ["pg-1 could no longer resolve DNS names"];
         assert_eq!(cut("UDP", "statsd", Ties::Helpful), told);
     }
 }

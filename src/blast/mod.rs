@@ -1,9 +1,13 @@
-//! The worst that can happen: an experiment and an inventory measured into a blast radius.
+//! Computes the blast radius: the worst case of an experiment against an inventory.
 //!
-//! `reach` says what each fault may `draw`: whom it is aimed at, now or later (`awaited`), who feels it with them
-//! (`around`), and whom a partition (`cut`) or a NetworkPolicy (`isolation`) cuts off. `impact` asks of each database,
-//! workload and budget what all draws together may take of it. That is a `problem`, whose `worst_case` is found by a
-//! `flow`, or by trying (`search`, `ways`). What comes of it all is the `radius`.
+//! - `reach` resolves each fault into a `draw`: the pods it targets now or later
+//!   (`future_matches`), the pods that share their nodes (`spillover`), and the pods that a
+//!   `partition` or a NetworkPolicy (`isolation`) cuts off.
+//! - `impact` computes how much each database, workload and PodDisruptionBudget can lose to all
+//!   draws together.
+//! - Each such computation is a `problem`. Its `worst_case` is found by a maximum `flow` or by
+//!   enumeration (`search`, `combinatorics`).
+//! - `radius` holds the result types.
 
 mod reach;
 mod draw;
@@ -33,7 +37,8 @@ use impact::Play;
 use reach::Reach;
 use worst_case::most_hit;
 
-/// The worst that `experiment` can do to `inventory`, together with what is live there already.
+/// Computes the worst case of `experiment` on `inventory`, including the experiments that are
+/// already live.
 #[must_use]
 pub fn measure(experiment: &Experiment, inventory: &Inventory) -> BlastRadius {
     let own = reach::reaches(experiment, inventory);
@@ -63,7 +68,8 @@ pub fn measure(experiment: &Experiment, inventory: &Inventory) -> BlastRadius {
     }
 }
 
-/// Whether an experiment that is over could reach a database or workload, or another unit of its resource.
+/// Whether a finished experiment could reach a database or workload, or another unit of the same
+/// resource.
 #[must_use]
 pub fn reaches(past: &Past, group: GroupId, inventory: &Inventory) -> bool {
     let work_out = || groups(&candidates(&reach::live(&past.was, inventory)), inventory);
@@ -88,8 +94,8 @@ fn groups(candidates: &[PodId], inventory: &Inventory) -> Vec<GroupId> {
     )
 }
 
-/// The live experiments that may meet these: a database or workload, the other units of its resource
-/// and the budgets of its pods are all in one namespace.
+/// Returns the live experiments that may overlap with `groups`. Looking up by namespace is enough:
+/// a group, the other units of its resource and the PDBs of its pods all share one.
 fn near(groups: &[GroupId], inventory: &Inventory) -> BTreeSet<usize> {
     let places = groups
         .iter()
@@ -97,7 +103,7 @@ fn near(groups: &[GroupId], inventory: &Inventory) -> BTreeSet<usize> {
     inventory.active_in(places)
 }
 
-/// Where the candidates are, as far as that is known.
+/// Returns the distinct, non-empty values of an attribute of the candidates, sorted.
 fn places<'i>(candidates: &[PodId], place: impl Fn(PodId) -> &'i str) -> Vec<String> {
     let mut places: Vec<&str> = candidates.iter().map(|pod| place(*pod)).collect();
     places.dedup();
@@ -113,7 +119,7 @@ fn zones(candidates: &[PodId], inventory: &Inventory) -> Vec<String> {
     })
 }
 
-/// The most nodes taken at once.
+/// Returns the maximum number of nodes hit at once.
 fn nodes(own: &[Reach]) -> u32 {
     let drawn = |draw: &Draw| match &draw.victims {
         Victims::Nodes(choice) => Some(Draw {
@@ -151,7 +157,7 @@ fn unknown(experiment: &Experiment, inventory: &Inventory, own: &[Reach]) -> Vec
             (!found && !missing.is_empty()).then(|| Unknown {
                 fault: Some(index),
                 what: format!(
-                    "no node of this cluster is the machine \"{}\"",
+                    "machine \"{}\" matches no node in this cluster",
                     missing.join("\", \"")
                 ),
             })
@@ -166,7 +172,7 @@ fn unknown(experiment: &Experiment, inventory: &Inventory, own: &[Reach]) -> Vec
     own.chain(unread).collect()
 }
 
-/// Whether a database or workload, or another unit of its resource, is among these.
+/// Whether `reached` contains the group or another unit of the same resource.
 fn meets(group: GroupId, reached: &[GroupId], inventory: &Inventory) -> bool {
     let mut units = inventory.units(group);
     !reached.is_empty() && units.any(|unit| reached.binary_search(&unit).is_ok())

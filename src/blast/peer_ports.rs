@@ -46,8 +46,8 @@ const ENGINES: &[Engine] = &[
     engine(&["zookeeper"], 2181, &[2888, 3888]),
 ];
 
-/// Returns the ports of a member that its peers need. All declared ports count if the engine is unknown or does not use
-/// its default ports.
+/// Returns the ports of a member that its peers need. All declared ports count if the engine is
+/// unknown or does not use its default ports.
 pub(super) fn peer_ports(engine: &str, declared: &[ContainerPort]) -> Vec<ContainerPort> {
     let is_it = |row: &&Engine| row.names.iter().any(|name| engine.starts_with(name));
     let Some(row) = ENGINES.iter().find(is_it) else {

@@ -1,15 +1,15 @@
-//! The draws in play, seen by one group: only what touches it, under small numbers.
+//! The draws that affect one group, restricted to its items and renumbered from zero.
 
 use super::draw::{Choice, Draw, Victims, positions, sorted};
 
 /// A group of items (pods, or classes of pods such as namespaces) and the draws that may hit it.
 #[derive(Debug, Clone)]
 pub struct Problem {
-    /// The ids of the items, ascending; everything below is by position in this list.
+    /// Ids of the items, ascending. The other fields refer to items by position in this list.
     pub(super) items: Vec<u32>,
     /// Draws of items.
     pub(super) pods: Vec<Choice>,
-    /// Inner partitions: both sides touch the group.
+    /// Inner partitions, whose sides both contain members of the group.
     pub(super) cuts: Vec<Cut>,
     /// The items on each node that hosts some, ascending.
     pub(super) nodes: Vec<Vec<u32>>,
@@ -19,7 +19,7 @@ pub struct Problem {
     pub(super) effort: usize,
 }
 
-/// A partition, each of whose copies costs the group one of its sides.
+/// A partition. The group loses one of the sides to each copy of it.
 #[derive(Debug, Clone)]
 pub(super) struct Cut {
     pub(super) from: Choice,
@@ -28,8 +28,8 @@ pub(super) struct Cut {
 }
 
 impl Problem {
-    /// The problem of the pods `members` (ascending, distinct), where `nodes_of` tells the nodes a
-    /// pod may be on. A partition counts where both its sides touch the members.
+    /// Builds the problem for the pods `members` (ascending, distinct). `nodes_of` returns the
+    /// nodes that a pod may be on. A partition counts only if both sides contain members.
     #[must_use]
     pub fn of_group<Nodes: IntoIterator<Item = u32>>(
         members: &[u32],
@@ -63,9 +63,9 @@ impl Problem {
         problem
     }
 
-    /// The problem of everything the draws can touch, counted by class: `class_of` tells the
-    /// class of a pod (its namespace, its zone, itself), `pods_on` the pods on a node. Both sides
-    /// of a partition are touched.
+    /// Builds the problem for everything the draws can hit, counted by class. `class_of` returns
+    /// the class of a pod (its namespace, its zone or the pod itself), and `pods_on` the pods on a
+    /// node. Both sides of a partition count as hit.
     #[must_use]
     pub fn of_classes(
         draws: &[Draw],
@@ -101,8 +101,8 @@ impl Problem {
         problem
     }
 
-    /// Sets how many steps may be spent on trying joint draws one by one, where no shorter way to
-    /// the exact answer is known. Beyond them the answer is a bound.
+    /// Sets the number of steps that may be spent on enumerating joint draws when no faster exact
+    /// method applies. Beyond that, the result is an upper bound.
     #[must_use]
     pub fn with_effort(self, steps: usize) -> Self {
         Self {
@@ -111,7 +111,7 @@ impl Problem {
         }
     }
 
-    /// How many steps one joint draw takes to try, roughly.
+    /// Returns the approximate number of steps needed to evaluate one joint draw.
     pub(super) fn size(&self) -> usize {
         let cuts = self.cuts.iter().flat_map(|cut| [&cut.from, &cut.to]);
         let choices = self.pods.iter().chain(cuts);
@@ -129,7 +129,7 @@ impl Problem {
         }
     }
 
-    /// Fills `nodes` and tells the id of each.
+    /// Fills `nodes` and returns the id of each.
     fn host<Nodes: IntoIterator<Item = u32>>(
         &mut self,
         nodes_of: impl Fn(u32) -> Nodes,

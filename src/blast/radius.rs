@@ -1,19 +1,19 @@
-//! The blast radius: the worst case of one experiment, measured.
+//! The blast radius: the computed worst case of one experiment.
 
 use crate::fault::{Effect, Lifetime};
 use crate::inventory::{GroupId, NodeId, PodId};
 
-/// The worst that one experiment can do, together with those already live. An upper bound, never
-/// an estimate.
+/// The worst case of one experiment, combined with those already live. An upper bound, never an
+/// estimate.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct BlastRadius {
-    /// Each database or workload that a fault can reach, in the order of the inventory.
+    /// Impact on each database or workload that a fault can reach, in inventory order.
     pub impacts: Vec<Impact>,
-    /// Each fault of the experiment, in its order.
+    /// Reach of each fault, in the order of the experiment's faults.
     pub faults: Vec<FaultReach>,
-    /// Distinct pods that this experiment alone can hit at once.
+    /// Number of distinct pods that this experiment alone can hit at once.
     pub pods: u32,
-    /// Distinct nodes that this experiment can take at once, or disturb as a whole.
+    /// Number of distinct nodes that this experiment can take down, or affect as a whole, at once.
     pub nodes: u32,
     /// Every pod that some draw can hit, ascending.
     pub candidates: Vec<PodId>,
@@ -21,69 +21,68 @@ pub struct BlastRadius {
     pub namespaces: Vec<String>,
     /// Zones of the candidates' nodes, sorted.
     pub zones: Vec<String>,
-    /// The pods of one worst draw.
+    /// The pods of one worst-case draw.
     pub witness: Vec<PodId>,
-    /// How long it may last: the longest of its faults.
+    /// Longest lifetime among the faults.
     pub lifetime: Option<Lifetime>,
-    /// Budgets that the worst case would break or touch.
+    /// PodDisruptionBudgets that the worst case would violate or affect.
     pub budgets: Vec<BudgetImpact>,
-    /// What could not be resolved. Each is over every limit.
+    /// Items that could not be resolved. Each exceeds every limit.
     pub unknown: Vec<Unknown>,
     /// Other live experiments that can reach the same databases or workloads, or other units of the
     /// same resource.
     pub concurrent: Vec<Concurrent>,
 }
 
-/// What one fault can reach.
+/// The pods, nodes and workloads that one fault can reach.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FaultReach {
     /// Distinct pods that it may hit, ascending.
     pub candidates: Vec<PodId>,
-    /// The nodes that it may take, or where everything feels it, ascending.
+    /// Nodes that it may take down or affect as a whole, ascending.
     pub nodes: Vec<NodeId>,
-    /// The first of the pods that it selects which uses the network of its node, where it disturbs
-    /// that.
+    /// The first selected pod that uses the host network, if the fault disrupts that network.
     pub on_node_network: Option<PodId>,
-    /// The most pods that it hits at once.
+    /// Maximum number of pods hit at once.
     pub hits: u32,
-    /// Whether it matches nothing now, and so stays armed.
+    /// Whether the fault matches nothing now and so stays armed.
     pub armed: bool,
-    /// The groups whose pods it could match later, when it is armed or goes on by itself.
+    /// Groups whose pods it could match later, if it is armed or repeats on its own.
     pub addressable: Vec<GroupId>,
-    /// The [workloads without pods](crate::inventory::Inventory::empty_workloads) whose pods it could match then, by
-    /// their places, ascending.
+    /// Indexes, ascending, of the [workloads without
+    /// pods](crate::inventory::Inventory::empty_workloads) whose pods it could match later.
     pub empty: Vec<usize>,
-    /// Whether the tool itself would refuse the selection as things are.
+    /// Whether the tool itself would reject the selection in the current state of the cluster.
     pub fails: bool,
-    /// What it would cut, a sentence each, where that is known.
+    /// Descriptions of the connections that it would cut, if known.
     pub cuts: Vec<String>,
 }
 
-/// What an experiment can do to one database or workload.
+/// Worst-case impact of an experiment on one database or workload.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Impact {
-    /// Which.
+    /// The database or workload.
     pub group: GroupId,
-    /// How many members it should have.
+    /// Desired number of members.
     pub size: u32,
-    /// How many are healthy now.
+    /// Number of members that are healthy now.
     pub healthy: u32,
-    /// How many members (healthy or not) are candidates of this experiment.
+    /// Number of members, healthy or not, that are candidates of this experiment.
     pub candidates: u32,
-    /// The most members that this experiment alone can hit at once, whatever the effect.
+    /// Maximum number of members that this experiment alone can hit at once, with any effect.
     pub hits: u32,
-    /// The most healthy members lost at once, live experiments included.
+    /// Maximum number of healthy members lost at once, including to live experiments.
     pub lost: u32,
-    /// Healthy members left then.
+    /// Number of healthy members left in that case.
     pub remaining: u32,
-    /// Whether a member that may be writing can be hit.
+    /// Whether a member that may be the primary can be hit.
     pub primary: bool,
-    /// The fewest healthy standbys left by a draw that takes a writer down, or slows one, be it by
-    /// this experiment or by a live one. `None` where no draw does, and where this experiment can
-    /// neither hit a writer nor take down any member.
+    /// Minimum number of healthy standbys left by a draw that takes down or degrades a primary, in
+    /// this experiment or a live one. `None` if no draw does, or if this experiment can neither hit
+    /// a primary nor take down any member.
     pub standbys_left: Option<u32>,
-    /// Whether it keeps the members it needs to serve; `None` where it needs none in particular,
-    /// and where this experiment takes down none.
+    /// Whether enough members remain to serve. `None` if the group needs no quorum, or if this
+    /// experiment takes down no member.
     pub quorum_kept: Option<bool>,
     /// The worst effect on a member.
     pub effect: Effect,
@@ -91,29 +90,29 @@ pub struct Impact {
     pub effects: Vec<Effect>,
     /// Indexes of the experiment's faults that reach it.
     pub faults: Vec<usize>,
-    /// The healthy members lost in one worst draw.
+    /// The healthy members lost in one worst-case draw.
     pub witness: Vec<PodId>,
 }
 
-/// What the worst case leaves of a PodDisruptionBudget.
+/// Worst-case impact on a PodDisruptionBudget.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BudgetImpact {
     /// Index into the inventory's budgets.
     pub budget: usize,
-    /// The most healthy pods of it lost at once.
+    /// Maximum number of its healthy pods lost at once.
     pub lost: u32,
-    /// How many it permits to be lost now.
+    /// Number of disruptions that it currently allows.
     pub allowed: u32,
     /// Indexes of the experiment's faults that reach it.
     pub faults: Vec<usize>,
 }
 
-/// Something about an experiment that could not be resolved.
+/// A part of an experiment, or a live object, that could not be resolved.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unknown {
-    /// Index of the fault; `None` where it is about something live in the cluster.
+    /// Index of the fault; `None` for a live object in the cluster.
     pub fault: Option<usize>,
-    /// A sentence that says what.
+    /// Human-readable description of the problem.
     pub what: String,
 }
 
@@ -122,6 +121,7 @@ pub struct Unknown {
 pub struct Concurrent {
     /// Index into the inventory's active experiments.
     pub active: usize,
-    /// The group that both reach, or of which the other reaches another unit.
+    /// The group that both reach. The other experiment may instead reach another unit of the same
+    /// resource.
     pub group: GroupId,
 }

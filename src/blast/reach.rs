@@ -1,4 +1,5 @@
-//! From faults to draws: what each fault can reach in this inventory, and how much of it at once.
+//! Resolves faults into draws: what each fault can reach in the inventory, and how much of it at
+//! once.
 
 use super::around::Around;
 use super::awaited::{arm, await_pods};
@@ -13,16 +14,16 @@ use crate::fault::{
 };
 use crate::inventory::{Active, Candidates, Inventory, NodeId, PodId, View};
 
-/// A fault, resolved.
+/// A fault resolved against the inventory.
 pub(super) struct Reach {
-    /// What it does to what it hits.
+    /// Effect on the pods that it hits.
     pub(super) effect: Effect,
-    /// Its draws, over pods and nodes by number: more than one where everything on the node of some
-    /// pods feels it, and not on that of others.
+    /// Draws over pod and node ids. There are several if the fault affects the entire node of some
+    /// pods but not of others.
     pub(super) draws: Vec<Draw>,
-    /// What a reader of the blast radius is told.
+    /// Summary that is reported in the blast radius.
     pub(super) told: FaultReach,
-    /// The first fault of the experiment that hits the same victims by the same draw.
+    /// Index of the first fault of the experiment that hits the same victims by the same draw.
     pub(super) same_draw: usize,
 }
 
@@ -32,8 +33,8 @@ impl Reach {
         self.effect.takes_down()
     }
 
-    /// The draws by which pods are lost. A cut leaves a group one of its sides; what stops pods or
-    /// damages them does so on both.
+    /// Returns the draws by which pods are lost. A partition leaves a group one of its sides, but a
+    /// fault that stops or corrupts pods does so on both.
     pub(super) fn losses(&self) -> Vec<Draw> {
         if self.effect == Effect::Isolated {
             self.draws.clone()
@@ -42,13 +43,13 @@ impl Reach {
         }
     }
 
-    /// The draws by which pods are hit, on either side of a cut.
+    /// Returns the draws by which pods are hit, counting both sides of a partition.
     pub(super) fn sides(&self) -> Vec<Draw> {
         self.draws.iter().flat_map(Draw::sides).collect()
     }
 
-    /// The worst that it does to these pods, `None` when it cannot hit any: a cut that only touches
-    /// them with one side keeps their clients out, which degrades them.
+    /// Returns the worst effect on these pods, or `None` if it cannot hit any. A partition that has
+    /// them on one side only cuts off their clients, which counts as degraded.
     pub(super) fn effect_on(&self, pods: &[PodId]) -> Option<Effect> {
         let effects = self.draws.iter().map(|draw| self.effect_by(draw, pods));
         effects.max().flatten()
@@ -77,7 +78,7 @@ impl Reach {
     }
 }
 
-/// The reaches, each draw once: two faults of one chaos object may share it.
+/// Yields one fault per draw. Two faults of one chaos object may share a draw.
 pub(super) fn distinct<'a>(
     reaches: impl Iterator<Item = &'a Reach>,
 ) -> impl Iterator<Item = &'a Reach> {
@@ -89,12 +90,12 @@ pub(super) fn distinct<'a>(
     })
 }
 
-/// Whether one of the pods is among these ids, which are ascending.
+/// Whether any of the pods is in `ids`, which must be sorted.
 fn shares(pods: &[PodId], ids: &[u32]) -> bool {
     pods.iter().any(|pod| ids.binary_search(&pod.0).is_ok())
 }
 
-/// Resolves every fault of the experiment, in its order.
+/// Resolves every fault of the experiment, in order.
 pub(super) fn reaches(experiment: &Experiment, inventory: &Inventory) -> Vec<Reach> {
     let faults = &experiment.faults;
     let spread = |fault: &Fault| Spread::of(fault, experiment.tool);
@@ -118,8 +119,8 @@ pub(super) fn reaches(experiment: &Experiment, inventory: &Inventory) -> Vec<Rea
     faults.iter().map(reach).collect()
 }
 
-/// Whether two faults of one experiment hit the same victims. Those that select at another time, or
-/// another number of times, or one of which never acts, do not.
+/// Whether two faults of one experiment hit the same victims. They do not if they select at
+/// different times or a different number of times, or if only one of them ever acts.
 fn shares_draw(one: &Fault, other: &Fault) -> bool {
     let never = Lifetime::Never;
     one.field == other.field
@@ -129,8 +130,8 @@ fn shares_draw(one: &Fault, other: &Fault) -> bool {
         && (one.lifetime == never) == (other.lifetime == never)
 }
 
-/// Resolves an experiment that is live already: what its tool recorded, else what it may draw. The
-/// records of a cut do not tell its sides apart, so that both count.
+/// Resolves a live experiment from the targets that its tool recorded, or else from what it may
+/// draw. The records of a partition do not distinguish its sides, so both count.
 pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Reach> {
     let Some(records) = &active.records else {
         return reaches(&active.experiment, inventory);
@@ -230,7 +231,7 @@ fn victims(aim: &Aim, inventory: &Inventory, view: View, told: &mut FaultReach) 
     }
 }
 
-/// All that a NetworkPolicy cuts off, at once.
+/// Returns the victims of a NetworkPolicy, which are all cut off at once.
 fn isolated(isolation: &Isolation, inventory: &Inventory, told: &mut FaultReach) -> Victims {
     let severed = severed(isolation, inventory);
     let all = |pods: &[PodId]| Choice {
@@ -246,15 +247,15 @@ fn isolated(isolation: &Isolation, inventory: &Inventory, told: &mut FaultReach)
     }
 }
 
-/// Whether it is aimed at who mounts a claim. A claim that nobody mounts now is no database's, but for
-/// one that is not running.
+/// Whether the target selects pods by the PVCs they mount. A PVC that no pod mounts belongs to no
+/// database, except one that is not running.
 fn names_claims(target: &Target) -> bool {
     let mut queries = target.selection.queries.iter();
     queries.any(|query| query.claims.is_some())
 }
 
-/// Whether the far side of a partition is named by addresses alone. Where those are not of this
-/// cluster, the near side loses what lies outside, and nothing else.
+/// Whether the far side of a partition is given by addresses only. If they are outside the cluster,
+/// the near side loses only external connectivity.
 fn leads_outside(target: &Target) -> bool {
     let queries = &target.selection.queries;
     !queries.is_empty() && queries.iter().all(|query| query.addresses.is_some())
@@ -263,7 +264,7 @@ fn leads_outside(target: &Target) -> bool {
 fn choice(target: &Target, inventory: &Inventory, view: View, told: &mut FaultReach) -> Choice {
     let mut found = inventory.select(&target.selection, view);
     if found.fails {
-        // The tool tries again until the nodes that it names are there, and selects as things are then.
+        // The tool retries until the named nodes exist, and selects from the state at that time.
         told.fails = true;
         found = inventory.select(&target.selection, View::Later);
     }
@@ -280,12 +281,13 @@ fn picked(target: &Target, found: &Candidates) -> Choice {
     }
 }
 
-/// A selection that matches no node now may match one later, and any pod may run there.
+/// Returns the victims of a node fault. A selection that matches no node now may match one later,
+/// and any pod may run there.
 fn nodes(target: &NodeTarget, inventory: &Inventory, view: View, told: &mut FaultReach) -> Victims {
     let nodes = inventory.select_nodes(target, view);
     let hosted = nodes.iter().flat_map(|node| &inventory.node(*node).pods);
     told.candidates = sorted(hosted.copied().collect());
-    // A machine that is no node of this cluster is unknown rather than awaited.
+    // A machine that matches no node is unresolved. It does not arm the fault.
     let awaited = |query: &NodeQuery| query.machines.is_empty();
     told.armed = nodes.is_empty() && target.nodes.as_ref().is_none_or(awaited);
     if told.armed {
@@ -298,12 +300,12 @@ fn nodes(target: &NodeTarget, inventory: &Inventory, view: View, told: &mut Faul
     Victims::Nodes(Choice { candidates, most })
 }
 
-/// The pods on a node, by number.
+/// Returns the ids of the pods on a node.
 pub(super) fn pods_on(inventory: &Inventory, node: u32) -> Vec<u32> {
     ids(&inventory.node(NodeId(node)).pods)
 }
 
-/// Pods by number, in the same order.
+/// Converts pods to raw ids, in the same order.
 pub(super) fn ids(pods: &[PodId]) -> Vec<u32> {
     pods.iter().map(|pod| pod.0).collect()
 }

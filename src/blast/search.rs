@@ -1,5 +1,5 @@
-//! The worst joint draw: a bound by one flow, and the exact answer by trying what a flow cannot
-//! decide (which nodes, which side of a partition).
+//! Finds the worst joint draw: an upper bound from one flow, then the exact result by enumerating
+//! what a flow cannot decide (which nodes, and which side of each partition).
 
 use std::cmp::Reverse;
 
@@ -8,15 +8,15 @@ use super::flow::{Demand, Pick, largest_union, length};
 use super::problem::Problem;
 use super::ways::{Split, advance, combinations, splits};
 
-/// The most wanted items one joint draw may take, and a joint draw that takes that many, or
-/// fewer when `most` is a bound.
+/// The maximum number of wanted items that one joint draw may take, and a joint draw that takes
+/// that many. The witness is smaller if `max_taken` is only an upper bound.
 #[derive(Debug, Clone)]
 pub(super) struct Worst {
     pub(super) most: u32,
     pub(super) witness: Vec<u32>,
 }
 
-/// The worst joint draw; `None` when none takes the item that must be taken.
+/// Returns the worst joint draw, or `None` if no draw takes the required item.
 pub(super) fn worst(problem: &Problem, demand: &Demand) -> Option<Worst> {
     let search = Search::new(problem, demand);
     if search.is_plain() {
@@ -44,9 +44,9 @@ pub(super) fn worst(problem: &Problem, demand: &Demand) -> Option<Worst> {
 struct Search<'a> {
     problem: &'a Problem,
     demand: &'a Demand,
-    /// For each cut the splits worth trying, the larger side first.
+    /// The splits worth trying for each partition, largest loss first.
     splits: Vec<Vec<Split>>,
-    /// For each node how many wanted items are on it.
+    /// Number of wanted items on each node.
     weights: Vec<u32>,
 }
 
@@ -66,7 +66,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether a single flow decides: no draw of nodes and one way for every cut to fall.
+    /// Whether a single flow is exact: there are no draws of nodes, and every partition has one
+    /// split.
     fn is_plain(&self) -> bool {
         self.problem.node_draws.is_empty() && self.cut_ways() == 1
     }
@@ -81,9 +82,9 @@ impl<'a> Search<'a> {
         self.weights[node as usize]
     }
 
-    /// The most wanted items any joint draw may take, or a little more: a draw of nodes counts as
-    /// a draw of that many single items as its fullest nodes host, a cut as a draw from both sides
-    /// together of as many as the larger side may lose.
+    /// Returns an upper bound on the wanted items that any joint draw may take. A draw of nodes is
+    /// relaxed to a draw of as many single items as its fullest nodes host. A partition is relaxed
+    /// to a draw, from both sides together, of as many items as the larger side may lose.
     fn bound(&self) -> Option<u32> {
         let nodes = self.problem.node_draws.iter().map(|draw| {
             let hosts = self.by_weight(&draw.candidates);
@@ -123,7 +124,7 @@ impl<'a> Search<'a> {
             .collect()
     }
 
-    /// The most that is taken when the cuts fall the given way and exactly these nodes are drawn.
+    /// Returns the largest set taken with the given combination of splits and exactly these nodes.
     fn play(&self, way: usize, nodes: &[u32]) -> Option<Vec<u32>> {
         let mut demand = self.demand.clone();
         let mut taken = Vec::new();
@@ -154,7 +155,7 @@ impl<'a> Search<'a> {
         Some(taken)
     }
 
-    /// The nodes that host wanted items, the fullest first.
+    /// Returns the nodes that host wanted items, fullest first.
     fn by_weight(&self, nodes: &[u32]) -> Vec<u32> {
         let mut nodes: Vec<u32> = nodes
             .iter()
@@ -165,7 +166,7 @@ impl<'a> Search<'a> {
         nodes
     }
 
-    /// A joint draw of nodes: each draw takes the fullest that the earlier ones left.
+    /// Returns a greedy joint draw of nodes: each draw takes the fullest ones that are still free.
     fn fullest_nodes(&self) -> Vec<u32> {
         let mut drawn = Vec::new();
         let mut free = vec![true; self.problem.nodes.len()];
@@ -181,8 +182,8 @@ impl<'a> Search<'a> {
         drawn
     }
 
-    /// Tries every joint draw that may be the worst, unless that takes more than the effort
-    /// allowed; tells whether it did.
+    /// Tries every joint draw that may be the worst. Returns false without trying if that would
+    /// exceed the effort limit.
     fn exhaust(&self, best: &mut Best) -> bool {
         let all: Vec<u32> = (0..).zip(&self.weights).map(|(node, _)| node).collect();
         let nodes = self.by_weight(&all);
@@ -206,7 +207,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// How many of the nodes one joint draw may hold.
+    /// Returns how many of the nodes one joint draw can take.
     fn drawable(&self, nodes: &[u32]) -> usize {
         let mut wanted = vec![false; self.problem.nodes.len()];
         for node in nodes {
@@ -234,7 +235,7 @@ impl<'a> Search<'a> {
 struct Best {
     witness: Vec<u32>,
     bound: u32,
-    /// Whether it reaches the bound, so that nothing better is to be found.
+    /// Whether the witness reaches the bound, so that no better one exists.
     reached: bool,
 }
 
@@ -247,7 +248,7 @@ impl Best {
         }
     }
 
-    /// Keeps the better one; tells whether to go on.
+    /// Keeps `taken` if it is larger than the witness. Returns whether to continue searching.
     fn offer(&mut self, taken: Option<Vec<u32>>) -> bool {
         if let Some(taken) = taken.filter(|taken| taken.len() > self.witness.len()) {
             self.reached = length(taken.iter()) >= self.bound;

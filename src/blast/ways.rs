@@ -1,15 +1,17 @@
-//! What must be tried one by one: how partitions may fall, and which nodes may be drawn.
+//! Enumeration of the splits of a partition and of combinations of nodes.
 
 use std::cmp::Reverse;
 
 use super::flow::Demand;
 use super::problem::Cut;
 
-/// How the copies of a cut fall: the most items taken on either side.
+/// A distribution of the copies of a partition over its sides: the maximum number of items taken on
+/// each.
 pub(super) type Split = (u32, u32);
 
-/// How the copies of a cut may fall: each costs the group one side. A side needs no more copies
-/// than take all of it; when there are enough for both sides, there is one way.
+/// Returns the ways to distribute the copies of a partition, each of which costs the group one
+/// side. A side needs no more copies than it takes to lose all of it. If there are enough for both
+/// sides, there is only one split.
 pub(super) fn splits(cut: &Cut, demand: &Demand) -> Vec<Split> {
     let reach = (
         demand.count(&cut.from.candidates),
@@ -34,7 +36,7 @@ pub(super) fn splits(cut: &Cut, demand: &Demand) -> Vec<Split> {
     splits
 }
 
-/// In how many ways `size` of `of` can be chosen; saturates.
+/// Returns the binomial coefficient of `total` and `size`, saturating on overflow.
 pub(super) fn combinations(of: usize, size: usize) -> usize {
     let size = size.min(of - size.min(of));
     (0..size)
@@ -44,7 +46,7 @@ pub(super) fn combinations(of: usize, size: usize) -> usize {
         .unwrap_or(usize::MAX)
 }
 
-/// Moves on to the next combination of positions below `of`; tells whether there was one.
+/// Advances to the next combination of positions below `total`. Returns false if there is none.
 pub(super) fn advance(chosen: &mut [usize], of: usize) -> bool {
     let size = chosen.len();
     let Some(at) = (0..size).rev().find(|at| chosen[*at] < of - (size - at)) else {

@@ -1,43 +1,43 @@
-//! The worst case: the most a group may lose to all draws in play at once.
+//! The worst case: the most that a group may lose to all concurrent draws.
 //!
-//! A mode such as *one* or *fixed-percent* draws at random, so any draw it can make is one to be
-//! ready for. Several faults draw independently of each other; what a group loses is the union of
-//! their draws inside it, and a pod that two draws hit is lost once. The questions asked here all
-//! have the form *which joint draw takes the most of these pods*.
+//! A mode such as *one* or *fixed-percent* draws at random, so every possible draw must be
+//! considered. Faults draw independently of each other. A group loses the union of their draws
+//! inside it, and a pod hit by two draws is lost once. Every query here has the form *which joint
+//! draw takes the most of these pods*.
 //!
-//! # Why the answer is exact
+//! # Why the result is exact
 //!
-//! **Draws of pods.** A draw takes up to `k` of its candidates. Candidates outside the group do
-//! not dilute it: every draw may land inside. A joint draw that never wastes a pick on a pod that
-//! another draw already holds is an assignment of pods to draws, at most `k` pods to each, and
-//! every such assignment is a joint draw. The largest assignment is a maximum flow (see `flow`),
-//! found by augmenting paths. `c` draws of the same fault that are in effect together are one
-//! draw of `c × k`.
+//! **Draws of pods.** A draw takes up to `k` of its candidates. Candidates outside the group do not
+//! dilute it, because every pick may land inside. A joint draw that never picks the same pod twice
+//! is an assignment of pods to draws with at most `k` pods each, and every such assignment is a
+//! joint draw. The largest assignment is a maximum flow (see `flow`), found by augmenting paths.
+//! `c` concurrent draws of the same fault are one draw of `c × k`.
 //!
-//! **A pod that must be hit.** Augmenting moves pods between draws but never takes one out of the
-//! union again, and it always ends at a largest union, wherever it starts. So the pod that must be
-//! hit is taken first, and the flow grows around it: a pod that can be taken at all is part of
-//! some largest union.
+//! **A pod that must be hit.** Augmenting moves pods between draws but never removes one from the
+//! union, and it ends at a largest union from any starting point. The required pod is therefore
+//! taken first and the flow grows around it: a pod that can be taken at all is part of some largest
+//! union.
 //!
-//! **Draws of nodes.** A drawn node costs every pod on it, which no flow expresses. Drawing one
-//! node more never spares a pod, so only the largest sets of nodes that the draws of nodes can hold
-//! together need trying (whether they can hold a set is again a flow); for each, the draws of pods
-//! flow over what those nodes leave.
+//! **Draws of nodes.** A drawn node costs every pod on it, which a flow cannot express. Drawing one
+//! more node never spares a pod, so only the largest sets of nodes that the node draws can take
+//! together need to be tried. (Whether they can take a set is again a flow.) For each set, the pod
+//! draws flow over the remaining pods.
 //!
-//! **Partitions.** An inner partition, one whose two sides both touch the group, costs it one of
-//! its sides, whichever is worse. Where only one side touches the group it costs nothing. Sides
-//! are drawn independently, so both touch the group whenever each can draw a member; a pod on both
-//! sides counts. Each way for the partitions to fall is tried in turn.
+//! **Partitions.** An inner partition, with members of the group on both sides, costs the group
+//! whichever side is worse. A partition with members on one side only costs nothing. Sides are
+//! drawn independently, so a partition is inner whenever each side can draw a member; a pod on both
+//! sides counts. Every combination of lost sides is tried.
 //!
-//! # Where it is a bound
+//! # When it is an upper bound
 //!
-//! First one flow gives a bound: a draw of nodes counts as a draw of as many single pods as its
-//! fullest nodes host, and a partition as a draw, from both sides together, of as many as its
-//! larger side may lose. Every real joint draw is among these looser ones, so the bound is never
-//! too low. Then one good joint draw is played; when it reaches the bound, as it nearly always
-//! does, both are exact. Otherwise all are tried, if their number times the size of the problem is
-//! within [`Problem::with_effort`] (more than enough for six partitions, or twelve nodes). If it
-//! is not, the bound is the answer, which [`Loss::is_exact`] tells.
+//! One flow first computes a bound on a relaxed problem. A draw of nodes counts as a draw of as
+//! many single pods as its fullest nodes host, and a partition as a draw, from both sides together,
+//! of as many pods as its larger side may lose. Every real joint draw is also a relaxed one, so the
+//! bound is never too low. Then one greedy joint draw is evaluated. If it reaches the bound, as it
+//! nearly always does, both are exact. Otherwise all joint draws are tried, provided that their
+//! number times the size of the problem is within [`Problem::with_effort`] (more than enough for
+//! six partitions or twelve nodes). If not, the result is the bound, and [`Loss::is_exact`] reports
+//! that.
 
 use super::flow::{Demand, length};
 use super::search::worst;
@@ -45,17 +45,17 @@ use super::search::worst;
 pub use super::draw::{Choice, Draw, Victims};
 pub use super::problem::Problem;
 
-/// The most that may be lost at once.
+/// The largest possible simultaneous loss.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Loss {
-    /// How many; never too low.
+    /// Number of items lost; never too low.
     pub lost: u32,
-    /// What one worst joint draw takes, ascending. Fewer than `lost` when that is a bound.
+    /// Items taken by one worst joint draw, ascending. Fewer than `lost` if that is only a bound.
     pub witness: Vec<u32>,
 }
 
 impl Loss {
-    /// What this joint draw takes.
+    /// Creates the loss of one joint draw.
     fn of(witness: Vec<u32>) -> Self {
         Self {
             lost: length(witness.iter()),
@@ -63,7 +63,7 @@ impl Loss {
         }
     }
 
-    /// Whether a joint draw is known that takes as many.
+    /// Whether the witness attains `lost`.
     #[must_use]
     pub fn is_exact(&self) -> bool {
         self.witness.len() == self.lost as usize
@@ -71,7 +71,7 @@ impl Loss {
 }
 
 impl Problem {
-    /// The most healthy members that one joint draw may take.
+    /// Returns the maximum number of healthy members that one joint draw may take.
     #[must_use]
     pub fn loss(&self, healthy: impl Fn(u32) -> bool) -> Loss {
         if let Some(choice) = self.alone() {
@@ -79,7 +79,7 @@ impl Problem {
             return Loss::of(self.named(&choice.taken(1, healthy)));
         }
         let wanted = self.items.iter().map(|id| healthy(*id)).collect();
-        // Without an item that must be taken there is always an answer.
+        // Without a required item there is always a result.
         worst(
             self,
             &Demand {
@@ -99,8 +99,9 @@ impl Problem {
         )
     }
 
-    /// Over all joint draws that take at least one of the writers: the fewest of the standbys
-    /// (ascending, distinct members) that may be left. `None` when no draw can take a writer.
+    /// Returns the minimum number of `standbys` (ascending, distinct members) left by any joint
+    /// draw that takes at least one of the `primaries`. Returns `None` if no draw can take a
+    /// primary.
     #[must_use]
     pub fn standbys_left(&self, writers: &[u32], standbys: &[u32]) -> Option<u32> {
         let lists_standby = |id: u32| standbys.binary_search(&id).is_ok();
@@ -121,7 +122,7 @@ impl Problem {
         Some(length(standbys.iter()).saturating_sub(lost))
     }
 
-    /// The draw of pods that is all there is.
+    /// Returns the draw of pods if it is the only draw.
     fn alone(&self) -> Option<&Choice> {
         match self.pods.as_slice() {
             [choice] if self.cuts.is_empty() && self.node_draws.is_empty() => Some(choice),
@@ -139,21 +140,21 @@ impl Problem {
     }
 }
 
-/// The most distinct pods that one joint draw may hit, whatever their health; `pods_on` tells the
-/// pods on a node. Both sides of a partition are hit.
+/// Returns the maximum number of distinct pods, healthy or not, that one joint draw may hit.
+/// `pods_on` returns the pods on a node. Both sides of a partition count as hit.
 #[must_use]
 pub fn most_hit(draws: &[Draw], pods_on: impl Fn(u32) -> Vec<u32>) -> Loss {
     if let [draw] = draws
         && let Victims::Pods(choice) = &draw.victims
     {
-        // Most experiments are one draw of pods, which any of its candidates fill.
+        // Most experiments are a single draw of pods, for which any candidates will do.
         return Loss::of(choice.taken(draw.copies, |_| true));
     }
     most_classes(draws, |pod| pod, pods_on)
 }
 
-/// The most distinct classes (namespaces, zones, nodes) that one joint draw may touch; `class_of`
-/// tells the class of a pod, `pods_on` the pods on a node.
+/// Returns the maximum number of distinct classes (namespaces, zones, nodes) that one joint draw
+/// may hit. `class_of` returns the class of a pod, and `pods_on` the pods on a node.
 #[must_use]
 pub fn most_classes(
     draws: &[Draw],

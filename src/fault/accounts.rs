@@ -1,38 +1,39 @@
-//! The accounts of controllers: of the cluster itself, of chaos tools, and of database operators.
+//! Recognizes the users of controllers: system components, chaos tools and database operators.
 //!
-//! In a cluster, a controller is recognized by its permissions. The names here stand in only where nothing is known about
-//! RBAC, as in `check` against files without RoleBindings.
+//! In a cluster, a controller is recognized by its permissions. The names here are a fallback for
+//! when nothing is known about RBAC, as in `check` against files without RoleBindings.
 
 use super::{CHAOS_MESH, CHAOSBLADE, GROUPS_OF_TOOLS, LITMUS, argo};
 use crate::request::{User, fits};
 
-/// The account under which Chaos Mesh makes the runs of Schedules and the steps of workflows.
+/// The ServiceAccount with which Chaos Mesh creates the runs of Schedules and the steps of
+/// workflows.
 pub(super) const CHAOS_MESH_CONTROLLER: &str =
     "system:serviceaccount:chaos-mesh:chaos-controller-manager";
 
-/// The accounts under which the tools' controllers run where they are installed as documented, each with the API group in
-/// whose objects it keeps its books.
+/// ServiceAccounts of the tools' controllers in their documented installations, each with the API
+/// group of the objects in which it stores its state.
 pub const TOOLS: &[(&str, &str)] = &[
     (CHAOS_MESH_CONTROLLER, CHAOS_MESH),
     ("system:serviceaccount:chaosblade:chaosblade", CHAOSBLADE),
     ("system:serviceaccount:kube-system:chaosblade", CHAOSBLADE),
     ("system:serviceaccount:litmus:litmus", LITMUS),
     ("system:serviceaccount:litmus:litmus-admin", LITMUS),
-    // It starts the engines of ChaosSchedules.
+    // Starts the engines of ChaosSchedules.
     ("system:serviceaccount:litmus:scheduler", LITMUS),
     ("system:serviceaccount:argo:argo", argo::GROUP),
 ];
 
-/// The service accounts of database operators, as their manifests and charts name them. They are
-/// installed in any namespace. What they do to their databases is their business: one that may not
-/// replace a pod never finishes a change, and leaves a database half way.
+/// ServiceAccount names of database operators, from their manifests and charts. They may be in any
+/// namespace. Operators are free to act on their databases: one that cannot replace a pod never
+/// finishes a rollout and leaves the database half updated.
 pub const OPERATORS: &[&str] = &[
     // Percona
     "percona-postgresql-operator",
     "percona-server-mongodb-operator",
     "percona-server-mysql-operator",
     "percona-xtradb-cluster-operator",
-    // CloudNativePG, by its manifest, and by its chart under the names it documents
+    // CloudNativePG: from its manifest, and from its chart with the documented release names
     "cloudnative-pg",
     "cnpg-cloudnative-pg",
     "cnpg-manager",
@@ -60,13 +61,13 @@ const OPERATOR_CHARTS: &[&str] = &[
     "pxc-operator",
 ];
 
-/// What authorization says about the sender of one request.
+/// Result of checking the permissions of the sender of a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Recognition {
     /// Not checked yet. The RBAC objects in the inventory decide, or the name if there are none.
     #[default]
     Unchecked,
-    /// Authorization is unknown, so the usual names of controllers are believed.
+    /// Authorization is unknown, so the usual names of controllers are trusted.
     ByName,
     /// The controller of a chaos tool.
     Tool,
@@ -161,31 +162,31 @@ fn is_tool_group(group: &str) -> bool {
     group == argo::GROUP || GROUPS_OF_TOOLS.contains(&group)
 }
 
-/// The accounts that are known: those of the lists above, and those that somebody added. In these a
-/// `*` stands for any text.
+/// Recognized controller users: the built-in lists plus those added in the settings. In added
+/// names, `*` matches any string.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Accounts {
-    /// Accounts of chaos tools' controllers, by their full names.
+    /// Full usernames of the controllers of chaos tools.
     pub tools: Vec<String>,
-    /// Service accounts of database operators: by their own name, in any namespace, or by the full one.
+    /// ServiceAccounts of database operators, by name in any namespace or by full username.
     pub operators: Vec<String>,
 }
 
 impl Accounts {
-    /// Those of the lists above.
+    /// Only the built-in lists.
     pub const BUILT_IN: &'static Self = &Self {
         tools: Vec::new(),
         operators: Vec::new(),
     };
 
-    /// Whether a chaos tool's controller asks.
+    /// Whether the user is the controller of a chaos tool.
     #[must_use]
     pub fn is_tool(&self, user: &User) -> bool {
         has_tool_name(user) || self.is_added_tool(user)
     }
 
-    /// Whether a controller asks that keeps its books in objects of this API group. Of which tool an added account is,
-    /// nobody says: it may be any.
+    /// Whether the user is a controller that stores its state in objects of this API group. An
+    /// added user is not tied to one tool, so it counts for all of them.
     #[must_use]
     pub fn keeps_books(&self, user: &User, group: &str) -> bool {
         let known = TOOLS.iter().any(|row| row.0 == user.name && row.1 == group);
@@ -197,7 +198,7 @@ impl Accounts {
         added.any(|pattern| fits(pattern, &user.name))
     }
 
-    /// Whether the operator of a database asks.
+    /// Whether the user is a database operator.
     #[must_use]
     pub fn is_operator(&self, user: &User) -> bool {
         has_operator_name(user) || self.is_added_operator(user)
@@ -212,8 +213,8 @@ impl Accounts {
     }
 }
 
-/// Whether the cluster itself asks: its controllers, its schedulers, its nodes. Autoscalers and
-/// node controllers of clouds run in the same namespace.
+/// Whether the user is a system component: a controller, a scheduler or a node. Autoscalers and
+/// cloud node controllers also run in `kube-system`.
 #[must_use]
 pub fn is_system_account(user: &User) -> bool {
     let name = user.name.as_str();

@@ -1,9 +1,10 @@
-//! Bandwidths, as tools write them.
+//! Parses bandwidth rates in the notation of chaos tools.
 
-/// Bits a second under which nothing useful gets through, so that a pod counts as cut off.
+/// Rate in bits per second below which no useful traffic passes, so that a pod counts as cut off.
 const TRICKLE: u64 = 64_000;
 
-/// Units and their bits a second. `bps` is bytes, of which Chaos Mesh takes 1,024 for the next unit: that is more.
+/// Units in bits per second. `bps` means bytes. Chaos Mesh scales those by 1,024, so its rates are
+/// slightly higher.
 const UNITS: &[(&str, u64)] = &[
     ("", 1),
     ("bit", 1),
@@ -18,7 +19,7 @@ const UNITS: &[(&str, u64)] = &[
     ("tbps", 8_000_000_000_000),
 ];
 
-/// Whether whoever has no more than this rate is cut off; `None` where it cannot be read.
+/// Whether a pod limited to this rate is cut off; `None` if the rate cannot be parsed.
 pub(super) fn cuts_off(rate: &str) -> Option<bool> {
     let rate = rate.trim().to_ascii_lowercase();
     let unit = rate.trim_start_matches(|c: char| c.is_ascii_digit());

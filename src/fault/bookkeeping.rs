@@ -39,8 +39,8 @@ pub(crate) fn may_select_again(old: &Object, new: &Object) -> bool {
 
 /// Returns true for an update that a tool's controller makes itself.
 ///
-/// This is narrower than [`is_bookkeeping`], because it applies to every account with a controller's permissions. A GitOps
-/// agent has them too, and is judged when it widens a spec or lifts a pause.
+/// This is narrower than [`is_bookkeeping`], because it applies to every user with a controller's
+/// permissions. A GitOps agent has them too, and is judged when it widens a spec or lifts a pause.
 pub(crate) fn is_controller_update(old: &Object, new: &Object) -> bool {
     if new.reference().group == LITMUS {
         return is_bookkeeping(old, new);

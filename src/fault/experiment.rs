@@ -1,4 +1,4 @@
-//! What one chaos object would do, whoever wrote it.
+//! Tool-independent model of what a chaos object would do.
 
 use std::time::Duration;
 
@@ -6,32 +6,33 @@ use super::network_policy::NetworkPolicy;
 use super::target::{NodeTarget, Sets, Target};
 use crate::object::{ObjectRef, Unreadable};
 
-/// What one chaos object would do: the faults it may have live at the same time.
+/// The faults that one chaos object may have live at the same time.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Experiment {
     /// The chaos object it was read from.
     pub object: ObjectRef,
-    /// The tool that would carry it out.
+    /// The tool that would execute it.
     pub tool: Tool,
-    /// Every fault that may be live, an upper bound: a sequence is listed whole.
+    /// Every fault that may be live. This is an upper bound: all steps of a sequence are listed.
     pub faults: Vec<Fault>,
-    /// When it recurs.
+    /// Schedule, if it recurs.
     pub schedule: Option<Recurrence>,
-    /// What its author should know; becomes warnings.
+    /// Notes for the author, which are returned as warnings.
     pub notes: Vec<Note>,
-    /// What makes the object unacceptable although the rest of it can be read: a part that would be
-    /// dropped, so that it does not do what its author wrote. The faults are those it would have.
+    /// Errors that make the object unacceptable although the rest can be read: the tool would
+    /// ignore a part of it and not do what the author wrote. `faults` holds the faults that it
+    /// would have.
     pub refusals: Vec<Unreadable>,
     /// Whether nothing is injected when the object is applied, because it is paused or stopped.
     pub dormant: bool,
-    /// Whether the object says that it is chaos. One that does not (a pod deleted, a node drained, a
-    /// NetworkPolicy applied by hand) is judged only where it reaches a database.
+    /// Whether the object declares itself as chaos. One that does not (a pod deletion, a node
+    /// drain, a manually applied NetworkPolicy) is judged only if it reaches a database.
     pub declared: bool,
 }
 
 impl Experiment {
-    /// Whether it strikes again and again by itself, and nobody is asked when it does: a program repeats it, or a
-    /// workload starts the program anew.
+    /// Whether the experiment repeats without further admission requests, because a process loops
+    /// or a workload restarts it.
     #[must_use]
     pub fn goes_on(&self) -> bool {
         let repeats = self.schedule.is_some() && !self.tool.runs_are_objects();
@@ -42,7 +43,7 @@ impl Experiment {
     }
 }
 
-/// The tool that carries an experiment out.
+/// The tool that executes an experiment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Tool {
     /// Chaos Mesh.
@@ -64,7 +65,7 @@ pub enum Tool {
 }
 
 impl Tool {
-    /// Whether every run of a schedule is an object of its own, which is judged when it is created.
+    /// Whether every run of a schedule is a separate object, which is judged on creation.
     #[must_use]
     pub fn runs_are_objects(self) -> bool {
         match self {
@@ -79,35 +80,36 @@ impl Tool {
     }
 }
 
-/// One harmful thing inside an experiment.
+/// One harmful action in an experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Fault {
-    /// Its kind.
+    /// Kind of fault.
     pub action: Action,
-    /// What it does to a pod it hits.
+    /// Effect on a pod that it hits.
     pub effect: Effect,
-    /// What it is aimed at.
+    /// Target of the fault.
     pub aim: Aim,
-    /// How long it lasts, from its first injection to its last reversal.
+    /// Time from the first injection to the last recovery.
     pub lifetime: Lifetime,
-    /// How many draws of it may be in effect together, because it repeats before the victims of
-    /// the earlier draws are back.
+    /// Number of draws that may be in effect together, because the fault repeats before earlier
+    /// victims have recovered.
     pub overlap: Overlap,
-    /// How strong it is, as far as the tool says.
+    /// Intensity, as far as the object specifies it.
     pub intensity: Intensity,
     /// The field of the chaos object that describes it, such as `spec` or
-    /// `spec.templates[1].podChaos`. Faults of one experiment with the same field and the same aim
-    /// are one draw: they hit the same pods (processor and memory stress, delay and loss).
+    /// `spec.templates[1].podChaos`. Faults of one experiment with the same field and target share
+    /// one draw and hit the same pods (CPU and memory stress, delay and loss).
     pub field: String,
     /// The field that holds its duration, for denials that name it.
     pub duration_field: String,
-    /// Whether it selects its victims some time after admission (a schedule, a later step, a paused
-    /// object), so that what pods are now (phase, node, readiness) says nothing.
+    /// Whether victims are selected some time after admission (a schedule, a later step, a paused
+    /// object), so that the current phase, node and readiness of pods are irrelevant.
     pub later: bool,
 }
 
 impl Fault {
-    /// Something that nobody can tell beforehand, at `field`: it may do anything, for ever.
+    /// Creates a fault at `field` whose behaviour cannot be determined in advance. It may do
+    /// anything, indefinitely.
     pub(super) fn untold(field: impl Into<String>, what: impl Into<String>) -> Self {
         let field = field.into();
         Self {
@@ -124,18 +126,18 @@ impl Fault {
     }
 }
 
-/// What a fault is aimed at.
+/// The target of a fault.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Aim {
     /// Pods.
     Pods(Target),
-    /// Pods, drawn from each set of them by itself.
+    /// Pods that are split into sets, each of which is drawn from separately.
     Each {
-        /// The pods, and how many of each set.
+        /// The pods, and how many are drawn from each set.
         target: Target,
-        /// How they are parted.
+        /// Criterion by which the pods are split.
         sets: Sets,
-        /// The most of all sets together.
+        /// Maximum number of pods over all sets.
         most: u32,
     },
     /// The traffic between two sets of pods.
@@ -149,44 +151,44 @@ pub enum Aim {
     Nodes(NodeTarget),
     /// The members of databases that a NetworkPolicy would newly cut off.
     Isolation(Box<Isolation>),
-    /// Something that cannot be resolved in this cluster; a sentence says what. Over every limit.
+    /// A target that cannot be resolved in this cluster, with a description. Exceeds every limit.
     Unknown(String),
 }
 
-/// A NetworkPolicy, held against those in force.
+/// A NetworkPolicy to be compared with those in force.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Isolation {
     /// The policy.
     pub policy: NetworkPolicy,
-    /// From whom it would cut members off.
+    /// Class of the connections to check.
     pub ties: Ties,
 }
 
-/// Whom a member of a database talks to.
+/// Class of the connections that a database member depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ties {
-    /// Those without whom it does not serve: the other members, everybody outside, and the API
-    /// server where that says who leads.
+    /// Needed to serve: the other members, external clients, and the API server if it is used for
+    /// leader election.
     Vital,
-    /// Those without whom it serves, but does not recover: its operator, and who resolves names.
+    /// Needed only to recover: the operator and DNS.
     Helpful,
 }
 
-/// How long a fault lasts, ordered by that.
+/// Duration of a fault, ordered from shortest to longest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lifetime {
-    /// Its end has passed before it begins, so it never acts.
+    /// Its end time passes before it starts, so it never acts.
     Never,
-    /// It acts in an instant; recovery is the victim's own matter.
+    /// A one-shot action. The victim has to recover by itself.
     Instant,
     /// At most this long.
     For(Duration),
-    /// Until somebody ends it.
+    /// Until it is ended explicitly.
     Forever,
 }
 
 impl Lifetime {
-    /// Whether the tool ends it some time after it began.
+    /// Whether the tool ends the fault after a duration.
     #[must_use]
     pub fn ends(self) -> bool {
         match self {
@@ -196,7 +198,7 @@ impl Lifetime {
     }
 }
 
-/// How many draws of one fault may be in effect together.
+/// Number of draws of one fault that may be in effect together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Overlap {
     /// At most this many; at least 1.
@@ -206,12 +208,12 @@ pub enum Overlap {
 }
 
 impl Overlap {
-    /// As many draws as each of `other` makes in each of these.
+    /// Multiplies two counts of draws.
     pub(super) fn times(self, other: Self) -> Self {
         self.with(other, u32::saturating_mul)
     }
 
-    /// The draws of both.
+    /// Adds two counts of draws.
     pub(super) fn plus(self, other: Self) -> Self {
         self.with(other, u32::saturating_add)
     }
@@ -224,64 +226,64 @@ impl Overlap {
     }
 }
 
-/// How strong a fault is. What the tool does not say is `None`.
+/// Intensity of a fault. Values that the object does not specify are `None`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Intensity {
-    /// Load on the processor, in percent of what the pod or node may use.
+    /// CPU load, in percent of what the pod or node may use.
     pub cpu_percent: Option<u32>,
-    /// Memory taken, in percent of the limit.
+    /// Memory consumed, in percent of the limit.
     pub memory_percent: Option<u32>,
     /// Disk filled, in percent.
     pub disk_fill_percent: Option<u32>,
-    /// Whether that may be the disk of the node, which then evicts whoever runs there.
+    /// Whether the filled disk may be that of the node, which then evicts its pods.
     pub node_disk: bool,
     /// Delay added to each packet or call.
     pub latency: Option<Duration>,
     /// Packets lost or corrupted, in percent.
     pub loss_percent: Option<u32>,
-    /// How long a pod that is deleted has to stop by itself.
+    /// Grace period of a deleted pod.
     pub grace: Option<Duration>,
 }
 
-/// What workers take of a processor together, in percent, each of which takes this much of one. How many processors a
-/// pod or node may use is not in view: it may be one.
+/// Returns the total CPU load in percent of `workers` that each load one CPU by `percent_each`. The
+/// CPU count of the pod or node is unknown, so one is assumed.
 pub(super) fn cpu_load(workers: u32, each: u32) -> u32 {
     each.saturating_mul(workers).min(100)
 }
 
-/// When an experiment recurs.
+/// The schedule of a recurring experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Recurrence {
     /// The schedules as written.
     pub schedules: Vec<String>,
     /// The field that holds them.
     pub field: String,
-    /// IANA zone, where the object names one.
+    /// IANA time zone, if the object specifies one.
     pub time_zone: Option<String>,
     /// The shortest time between two runs, over a year.
     pub shortest_gap: Duration,
 }
 
-/// Something the author of a chaos object should know.
+/// A warning for the author of a chaos object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
     /// The field it is about.
     pub field: String,
-    /// A sentence.
+    /// Human-readable message.
     pub message: String,
 }
 
-/// A delay by which probes and clients have given up, so that a pod counts as lost.
+/// Delay at which probes and clients time out, so that a pod counts as lost.
 pub(super) const EXTREME_DELAY: Duration = Duration::from_secs(10);
 
-/// Packets lost or corrupted, in percent, from which on replication does not get through, so that a
-/// pod counts as cut off.
+/// Percentage of lost or corrupted packets at which replication stops working, so that a pod counts
+/// as cut off.
 pub const EXTREME_LOSS: u32 = 20;
 
-/// How full a disk is, in percent, when its node begins to evict.
+/// Disk usage in percent at which a node starts to evict pods.
 pub(super) const EVICTING: u32 = 85;
 
-/// What a fault does to a pod it hits, ordered by harm.
+/// Effect of a fault on a pod, ordered by severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Effect {
     /// Slow or lossy, but serving.
@@ -315,7 +317,7 @@ impl Effect {
 
 macro_rules! actions {
     ($($(#[doc = $doc:literal])+ $name:ident,)+) => {
-        /// The kinds of fault, under one name whichever tool causes them.
+        /// Kinds of fault, named independently of the tool that injects them.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Action { $($(#[doc = $doc])+ $name,)+ }
 
@@ -351,11 +353,11 @@ actions! {
     NetworkCorrupt,
     /// Bandwidth is limited.
     NetworkBandwidth,
-    /// The processor is loaded.
+    /// The CPU is put under load.
     CpuStress,
-    /// Memory is taken.
+    /// Memory is consumed.
     MemoryStress,
-    /// Disks are loaded.
+    /// Disks are put under I/O load.
     IoStress,
     /// A disk is filled.
     DiskFill,
@@ -363,36 +365,36 @@ actions! {
     IoDelay,
     /// File operations fail.
     IoFault,
-    /// Files are read or written wrongly, or their attributes changed.
+    /// Reads or writes return or store wrong data, or file attributes are changed.
     DiskCorruption,
     /// A block device is delayed.
     BlockDelay,
     /// Clocks are shifted.
     ClockSkew,
-    /// Names are not resolved.
+    /// DNS lookups fail.
     DnsError,
-    /// Names are resolved to random addresses.
+    /// DNS lookups return random addresses.
     DnsRandom,
-    /// System calls of the kernel fail.
+    /// System calls fail.
     KernelFault,
     /// HTTP traffic is changed or cut.
     HttpFault,
-    /// A Java virtual machine is disturbed.
+    /// Faults are injected into a JVM.
     JvmFault,
     /// A workload is scaled.
     Scale,
     /// A node is drained, cordoned or tainted.
     NodeDrain,
-    /// A node, or what it runs pods with, is restarted.
+    /// A node, its kubelet or its container runtime is restarted.
     NodeRestart,
     /// A node is stopped.
     NodeStop,
-    /// A node's processor, memory or disks are loaded.
+    /// A node's CPU, memory or disks are put under load.
     NodeStress,
     /// A volume is detached.
     VolumeLoss,
     /// A machine outside the cluster is attacked.
     MachineFault,
-    /// A program of the author's choice is run.
+    /// Arbitrary code of the author's choice is run.
     ArbitraryCode,
 }

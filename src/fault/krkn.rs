@@ -1,11 +1,12 @@
-//! krkn, which takes its scenarios from files in its own image: the API server sees what they do,
-//! not what they say. Scenarios in ConfigMaps are not read; the program may have others.
+//! Reader for krkn. It loads scenarios from files in its own image, so the API server sees their
+//! effects but not their definitions. Scenarios in ConfigMaps are not read, because krkn may have
+//! others.
 
 use super::workload::{experiment, image, untold};
 use super::{Fault, Reading, Surroundings, Tool, Unreadable};
 use crate::object::{Field, Object};
 
-/// The names of its images, without registry and tag.
+/// Image names, without registry and tag.
 const IMAGES: &[&str] = &[
     "krkn",
     "krkn-hub",
@@ -15,13 +16,13 @@ const IMAGES: &[&str] = &[
     "krknctl",
 ];
 
-/// Its programs, as a command may call them.
+/// Executable names that may appear in a command.
 const PROGRAMS: &[&str] = &["run_kraken.py", "krknctl"];
 
-/// The kinds of its operator that run scenarios.
+/// Kinds of the krkn operator that run scenarios.
 pub const RUNS: &[&str] = &["KrknAIRun", "KrknGraphRun", "KrknScenarioRun"];
 
-/// The kinds of its operator that run nothing.
+/// Kinds of the krkn operator that run nothing.
 const HARMLESS: &[&str] = &[
     "KrknCategory",
     "KrknFileType",
@@ -34,16 +35,16 @@ const HARMLESS: &[&str] = &[
     "KrknUserGroup",
 ];
 
-const UNTOLD: &str = "krkn takes its scenarios from its own files, so that what it does, and to \
-    whom, cannot be told from the object";
+const UNTOLD: &str = "krkn loads its scenarios from its own files, so its actions and \
+    targets cannot be determined from the object";
 
-/// Reads what runs in the pods of a workload.
+/// Reads a workload whose containers run krkn.
 pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
     let faults = untold(object, UNTOLD, runs_krkn)?;
     Ok((!faults.is_empty()).then(|| experiment(object, Tool::Krkn, faults)))
 }
 
-/// Reads an object of its operator.
+/// Reads a custom resource of the krkn operator.
 pub(super) fn read_object(object: &Object) -> Reading {
     let kind = object.reference().kind.as_str();
     if HARMLESS.contains(&kind) {

@@ -1,8 +1,9 @@
-//! kube-monkey: workloads that enrol themselves by labels, and lose pods on weekdays.
+//! Reader for kube-monkey: workloads opt in through labels and lose pods on weekdays.
 //!
-//! Whether it runs, at which hours and where, its own configuration says, which no workload shows:
-//! what is documented as the default is assumed, and that it does run. Victims are drawn one after
-//! the other from those that run, and may be drawn twice: at most so many, at least one.
+//! Whether, when and where it runs is set in its own configuration, which a workload does not show.
+//! It is assumed to run with the documented defaults. Victims are drawn one at a time from the
+//! running pods and may be drawn twice, so it hits at least one pod and at most the configured
+//! number.
 
 use std::time::Duration;
 
@@ -21,21 +22,21 @@ const MTBF: &str = "kube-monkey/mtbf";
 const KILL_MODE: &str = "kube-monkey/kill-mode";
 const KILL_VALUE: &str = "kube-monkey/kill-value";
 
-/// The kinds that may enrol.
+/// Kinds that can opt in.
 const KINDS: &[&str] = &["DaemonSet", "Deployment", "StatefulSet"];
 
 const MODES: &str = "one of fixed, fixed-percent, random-max-percent, kill-all";
 
-/// From the end of one day's hours, 16:00, to the start of the next one's, 10:00.
+/// Time from the end of one day's hours (16:00) to the start of the next day's (10:00).
 const NIGHT: Duration = Duration::from_hours(18);
 
-/// How long a pod has to stop.
+/// Grace period of a killed pod.
 const GRACE: Duration = Duration::from_secs(5);
 
-const UNSEEN: &str = "when and whether kube-monkey kills, its own configuration says, which is not \
-    seen here: weekdays from 10 to 16 o'clock are assumed";
+const UNSEEN: &str = "the kube-monkey configuration is not visible to firebreak; \
+    assuming that it kills pods on weekdays from 10:00 to 16:00";
 
-/// Whether the workload has enrolled.
+/// Whether the workload has opted in.
 fn is_enrolled(object: &Object) -> bool {
     let reference = object.reference();
     reference.group == "apps"
@@ -43,7 +44,7 @@ fn is_enrolled(object: &Object) -> bool {
         && object.label(ENABLED) == Some("enabled")
 }
 
-/// Whether a change of labels alone enrols a workload, or enrols it for something else.
+/// Whether a label change alone opts a workload in or changes its kube-monkey settings.
 pub(super) fn enrols(old: &Object, new: &Object) -> bool {
     let labels = |object: &Object| {
         let all = [ENABLED, IDENTIFIER, MTBF, KILL_MODE, KILL_VALUE];
@@ -52,9 +53,12 @@ pub(super) fn enrols(old: &Object, new: &Object) -> bool {
     is_enrolled(new) && labels(old) != labels(new)
 }
 
-/// Reads the labels of a workload. Such as kube-monkey cannot read make it skip the workload: then
-/// it does not do what its author wrote.
-#[expect(clippy::unnecessary_wraps, reason = "the shape of a reader")]
+/// Reads the labels of a workload. kube-monkey skips a workload whose labels it cannot parse, which
+/// is not what the author wrote, so those are reported as errors.
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "must match the signature of a reader"
+)]
 pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
     if !is_enrolled(object) {
         return Ok(None);
@@ -74,7 +78,7 @@ fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadab
     let mtbf = labels.get(MTBF);
     let days = mtbf.required_text()?.parse::<u32>().ok();
     if days.is_none_or(|days| days == 0) {
-        return Err(mtbf.unreadable("a whole number of days from 1, in quotes"));
+        return Err(mtbf.unreadable("a quoted integer number of days, at least 1"));
     }
     let fault = kill(object, labels)?;
     let notes = [Some((labels.path(), UNSEEN)), apart(object, labels)?];
@@ -83,7 +87,7 @@ fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadab
         message: message.to_owned(),
     };
     Ok(Experiment {
-        // Each weekday is a toss, so that two in a row may be lost.
+        // Each weekday is decided at random, so kills may happen on consecutive days.
         schedule: Some(Recurrence {
             schedules: vec!["weekdays".to_owned()],
             field: mtbf.path().to_owned(),
@@ -95,7 +99,7 @@ fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadab
     })
 }
 
-/// What is wrong where the pods do not carry the identifier of their workload.
+/// Returns a warning if the pod template does not carry the identifier of its workload.
 fn apart<'m>(
     object: &Object,
     labels: &Field<'m>,
@@ -103,13 +107,12 @@ fn apart<'m>(
     const FIELD: &str = "spec.template.metadata.labels";
     let template = object.spec().get("template").get("metadata").get("labels");
     let same = template.get(IDENTIFIER).text()? == labels.get(IDENTIFIER).text()?;
-    let message =
-        "without the same kube-monkey/identifier on its pods, those of other workloads are hit";
+    let message = "the pod template lacks the same kube-monkey/identifier, so pods of other workloads are hit";
     Ok((!same).then_some((FIELD, message)))
 }
 
-/// The pods that carry the identifier. Where the workload's own are to carry it, they are meant even
-/// if those that run now do not yet.
+/// Returns queries for the pods that carry the identifier. If the pod template has it, the
+/// workload's own pods are included even if the running ones do not have it yet.
 fn victims(
     object: &Object,
     labels: &Field<'_>,
@@ -172,10 +175,10 @@ fn draws(mode: &Field<'_>, value: &Field<'_>) -> Result<Mode, Unreadable> {
         let number = number.filter(|number| *number <= most);
         number.ok_or_else(|| value.unreadable(accepted))
     };
-    let percent = || number(100, "a whole number from 0 to 100, in quotes");
+    let percent = || number(100, "a quoted integer from 0 to 100");
     match mode.required_text()? {
         "kill-all" => Ok(Mode::All),
-        "fixed" => Ok(Mode::Fixed(number(u64::MAX, "a whole number, in quotes")?)),
+        "fixed" => Ok(Mode::Fixed(number(u64::MAX, "a quoted integer")?)),
         "fixed-percent" | "random-max-percent" => Ok(Mode::Nearest {
             percent: u32::try_from(percent()?).unwrap_or(100),
             most: u64::MAX,
@@ -223,7 +226,7 @@ mod tests {
         let own = json!({"matchLabels": {"app": "pg"}});
         assert_eq!(queries(&own, "pg"), 2);
         assert_eq!(queries(&own, "other"), 1);
-        // Without a condition it would be every pod there is.
+        // An empty selector would match every pod.
         assert_eq!(queries(&json!({}), "pg"), 1);
     }
 }

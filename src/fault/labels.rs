@@ -8,7 +8,7 @@ pub const PROGRAM_LABELS: &[&str] = &["chaos-experiment", "chaos-type"];
 /// Labels that declare a network policy as chaos.
 pub const POLICY_LABELS: &[&str] = &["chaos-experiment", "chaos-type", "chaos"];
 
-/// Values with which such a label says that the object is not chaos.
+/// Label values that declare that the object is not chaos.
 pub(crate) const NEGATIVE_VALUES: &[&str] = &[
     "disabled", "Disabled", "false", "False", "no", "none", "off",
 ];

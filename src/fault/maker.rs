@@ -1,20 +1,21 @@
-//! What makes chaos objects of others: schedules make runs and workflows make steps, with other names and kinds than
-//! their own, and by another account than that of whoever wrote them.
+//! Finds the parent of a chaos object. Schedules create runs and workflows create steps, with a
+//! different name, kind and user than those of the parent.
 
 use super::accounts::CHAOS_MESH_CONTROLLER;
 use super::writes::STOP_LABEL;
 use super::{CHAOS_MESH, LITMUS, Surroundings, argo, workflow_of};
 use crate::object::{Object, ObjectRef};
 
-/// What makes objects of its own API group again and again, and owns them: group and kind.
+/// API group and kind of the schedules that repeatedly create and own objects of their own group.
 const SCHEDULES: &[(&str, &str)] = &[
     (argo::GROUP, "CronWorkflow"),
     ("batch", "CronJob"),
     (CHAOS_MESH, "Schedule"),
 ];
 
-/// The workflow of which an object says that it is a step, or the schedule of which it says that it is a run. Anybody
-/// may write that down; who makes such objects writes the truth.
+/// Returns the workflow that an object claims to be a step of, or the schedule that it claims to be
+/// a run of. Any user can write that metadata, so it is reliable only from the controller that
+/// creates such objects.
 #[must_use]
 pub fn maker_of(object: &Object, around: &Surroundings) -> Option<ObjectRef> {
     let own = object.reference();
@@ -37,8 +38,8 @@ pub fn maker_of(object: &Object, around: &Surroundings) -> Option<ObjectRef> {
     makes.then(|| named(kind, name))
 }
 
-/// The account that makes the runs or steps of an object, where its tool is installed as documented; `None` where that
-/// is not known, or it makes none.
+/// Returns the ServiceAccount that creates the runs or steps of an object in the documented
+/// installation of its tool. Returns `None` if that is unknown or the object has no runs or steps.
 #[must_use]
 pub fn account_of_runs(object: &ObjectRef) -> Option<&'static str> {
     let makes = ["Schedule", "Workflow"].contains(&object.kind.as_str());

@@ -1,6 +1,7 @@
-//! What an experiment could do, whoever wrote it: one reader a kind, one table of readers.
+//! Reads the objects of any chaos tool into a common [`Experiment`], through a table with one
+//! reader per kind.
 
-// What is said of every chaos object, in the same words.
+// Tool-independent model of chaos objects.
 pub mod experiment;
 pub mod target;
 mod spread;
@@ -12,7 +13,7 @@ mod labels;
 mod operators;
 mod shell;
 
-// Who reads it: a tool each, then what needs none.
+// Readers: one per tool, then those for plain Kubernetes objects.
 pub mod chaos_mesh;
 mod litmus;
 mod argo;
@@ -26,7 +27,7 @@ mod nodes;
 mod removal;
 mod maker;
 
-// Which writes inject, and whose are never refused.
+// Classification of writes, and the users whose writes are never denied.
 mod writes;
 mod bookkeeping;
 mod accounts;
@@ -69,14 +70,14 @@ pub use crate::object::Unreadable;
 use crate::object::{Object, ObjectRef};
 
 const CHAOS_MESH: &str = "chaos-mesh.org";
-/// The group of TiDB Operator too, whose databases are no chaos.
+/// Also the API group of TiDB Operator, whose databases are not chaos objects.
 const CHAOS_MESH_BEFORE_1: &str = "pingcap.com";
 const LITMUS: &str = "litmuschaos.io";
 const CHAOSBLADE: &str = "chaosblade.io";
 const KRKN: &str = "krkn.krkn-chaos.dev";
 const KRKN_BEFORE_1: &str = "krkn-chaos.krkn-chaos.dev";
 
-/// What a reader answers: `None` where the object is no chaos object after all.
+/// Result of a reader; `None` if the object is not a chaos object.
 type Reading = Result<Option<Experiment>, Unreadable>;
 
 /// Reads the objects of one kind.
@@ -86,18 +87,18 @@ struct Reader {
     read: Read,
 }
 
-/// What a reader has to know.
+/// The function of a reader, by the inputs that it needs.
 enum Read {
-    /// The object alone.
+    /// Needs only the object.
     Alone(fn(&Object) -> Reading),
-    /// The object, and others it refers to.
+    /// Also needs the objects that it refers to.
     Around(fn(&Object, &Surroundings) -> Reading),
 }
 
-/// Stands for every kind of a group that no row above it names.
+/// Matches every kind of a group that has no earlier row.
 const ANY_KIND: &str = "*";
 
-/// Who reads what. The first row that fits an object reads it.
+/// Readers by API group and kind. The first matching row is used.
 const READERS: &[Reader] = &[
     reader(CHAOS_MESH, "PodChaos", chaos_mesh::read),
     reader(CHAOS_MESH, "NetworkChaos", chaos_mesh::read),
@@ -180,19 +181,19 @@ const READERS: &[Reader] = &[
     around("batch", "Job", workload::read),
 ];
 
-/// Reads what a change of an object does to the cluster, from the object before and after it.
+/// Reads the effect of an update on the cluster from the old and new object.
 type ReadChange = fn(&Object, &Object) -> Reading;
 
-/// Objects that are no chaos, but that a change of can be: group, kind, and who reads the change.
+/// Kinds that are not chaos objects but whose updates can be chaos: API group, kind and reader.
 const CHANGES: &[(&str, &str, ReadChange)] = &[("", "Node", nodes::read_change)];
 
-/// A reader of objects that say themselves what they do.
+/// Creates a reader for self-contained objects.
 const fn reader(group: &'static str, kind: &'static str, read: fn(&Object) -> Reading) -> Reader {
     let read = Read::Alone(read);
     Reader { group, kind, read }
 }
 
-/// A reader of objects that refer to others.
+/// Creates a reader for objects that refer to others.
 const fn around(
     group: &'static str,
     kind: &'static str,
@@ -202,14 +203,15 @@ const fn around(
     Reader { group, kind, read }
 }
 
-/// Reads a chaos object into the experiment it stands for; `None` when it is no chaos object. What
-/// it refers to is looked up in its `surroundings`.
+/// Reads a chaos object into an experiment, or returns `None` if it is not a chaos object. Objects
+/// that it refers to are looked up in `referenced`.
 ///
-/// For an object that declares itself as chaos, the faults are an upper bound. For any other object they are only the
-/// actions that were parsed and have a definite target.
+/// For an object that declares itself as chaos, the faults are an upper bound. For any other object
+/// they are only the actions that were parsed and have a definite target.
 ///
 /// # Errors
-/// When it is one, but says something that cannot be understood. Such an object is over every limit.
+/// Fails if a chaos object has a field that cannot be interpreted. Such an object exceeds every
+/// limit.
 pub fn read(object: &Object, surroundings: &Surroundings) -> Reading {
     let reference = object.reference();
     let fits = |reader: &&Reader| {
@@ -237,7 +239,7 @@ pub(crate) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Op
     read.ok().flatten()
 }
 
-/// Whether it is the change of such an object, and not the object, that may be chaos.
+/// Whether updates of this object may be chaos, although the object itself is not.
 #[must_use]
 pub fn acts_by_change(object: &Object) -> bool {
     CHANGES
@@ -245,10 +247,10 @@ pub fn acts_by_change(object: &Object) -> bool {
         .any(|(group, kind, _)| object.is(group, kind))
 }
 
-/// Reads what a change does; `None` when it does nothing.
+/// Reads the effect of an update; `None` if it has none.
 ///
 /// # Errors
-/// When it does something that cannot be understood.
+/// Fails if the update cannot be interpreted.
 pub fn read_change(old: &Object, new: &Object) -> Reading {
     let fits = |(group, kind, _): &&(&str, &str, ReadChange)| new.is(group, kind);
     match CHANGES.iter().find(fits) {
@@ -257,54 +259,55 @@ pub fn read_change(old: &Object, new: &Object) -> Reading {
     }
 }
 
-/// API group and kind of everything that is read, in the order of the tables. The kind is `*` for
-/// every kind of a group that no row above it names: such objects are refused.
+/// Returns the API group and kind of every reader, in table order. The kind `*` matches every kind
+/// of a group that has no earlier row; such objects are denied.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     let readers = READERS.iter().map(|reader| (reader.group, reader.kind));
     readers.chain(CHANGES.iter().map(|(group, kind, _)| (*group, *kind)))
 }
 
-/// The API groups of chaos tools, whose objects do nothing but chaos.
+/// API groups of chaos tools, whose objects serve only for chaos.
 const GROUPS_OF_TOOLS: &[&str] = &[CHAOS_MESH, LITMUS, CHAOSBLADE, KRKN, KRKN_BEFORE_1];
 
-/// Whether this is an object of a chaos tool, and not one of Kubernetes that may be chaos.
+/// Whether the object belongs to a chaos tool, as opposed to a Kubernetes object that may be chaos.
 #[must_use]
 pub fn is_of_a_tool(object: &Object) -> bool {
     GROUPS_OF_TOOLS.contains(&object.reference().group.as_str())
 }
 
-/// Whether objects of this API group and kind are read.
+/// Whether there is a reader for this API group and kind.
 #[must_use]
 pub fn is_read((group, kind): (&str, &str)) -> bool {
     let mut readers = READERS.iter();
     readers.any(|reader| reader.group == group && [ANY_KIND, kind].contains(&reader.kind))
 }
 
-/// API group and kind of everything that may be live, in the order of the table.
+/// Returns the API group and kind of every object that may be live, in table order.
 pub fn live_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     let readers = READERS.iter().map(|reader| (reader.group, reader.kind));
     readers.filter(|kind| *kind != argo::WORKFLOW)
 }
 
-/// Whether all harm that an object does is done by objects that it makes: it is never live itself,
-/// and each of those is judged and counted by itself.
+/// Whether an object does harm only through the objects that it creates. It is never live itself,
+/// and each of those is judged and counted separately.
 #[must_use]
 pub fn acts_through_others(object: &Object) -> bool {
     argo::is_one(object)
 }
 
-/// The label by which Chaos Mesh ties what a workflow makes to it.
+/// Label by which Chaos Mesh links the objects of a workflow to the workflow.
 const WORKFLOW: &str = "chaos-mesh.org/workflow";
 
-/// The workflow of Chaos Mesh of which an object says that it is a step.
+/// Returns the name of the Chaos Mesh workflow that an object is labelled as a step of.
 #[must_use]
 pub fn workflow_of(object: &Object) -> Option<&str> {
     let of_tool = object.reference().group == CHAOS_MESH;
     object.label(WORKFLOW).filter(|_| of_tool)
 }
 
-/// Whether an object says that it is a step of a workflow, and `other`, which may be that workflow or one of its nodes,
-/// says what its steps will do. Each of them is an object of its own: live itself, or judged when it is made.
+/// Whether an object is labelled as a workflow step and `other`, which may be that workflow or one
+/// of its WorkflowNodes, describes its steps. Each step is a separate object that is either live
+/// itself or judged on creation.
 #[must_use]
 pub fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
     let own = object.reference();
@@ -315,8 +318,9 @@ pub fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
     near && workflow_of(object).is_some_and(tells)
 }
 
-/// A program or a NetworkPolicy without the label by which it says that an engine of Litmus made it, where `user` is not
-/// the account of that engine; `None` where nothing has to be taken from it.
+/// Returns a workload or NetworkPolicy without the label that attributes it to a ChaosEngine,
+/// unless `user` is the ServiceAccount of that engine. Returns `None` if there is no label to
+/// remove.
 #[must_use]
 pub fn disowned(object: &Object, user: &str, around: &Surroundings) -> Option<Object> {
     let of_engines = is_workload(object) || object.is("networking.k8s.io", "NetworkPolicy");
@@ -324,8 +328,9 @@ pub fn disowned(object: &Object, user: &str, around: &Surroundings) -> Option<Ob
     of_engines.then(disowned).flatten()
 }
 
-/// What an experiment does by itself: each run that a schedule starts is an object of its own. Of a workflow that has a
-/// Schedule among its steps the other steps are left, and nothing of what else recurs.
+/// Returns the faults that an experiment injects directly, leaving out scheduled runs, which are
+/// separate objects. For a workflow with a Schedule step, the other steps remain. For any other
+/// recurring experiment, nothing does.
 #[must_use]
 pub fn standing(mut experiment: Experiment) -> Option<Experiment> {
     if experiment.schedule.is_none() {
@@ -339,8 +344,8 @@ pub fn standing(mut experiment: Experiment) -> Option<Experiment> {
     (!experiment.faults.is_empty()).then_some(experiment)
 }
 
-/// Whether an object says that it is a run of a Schedule, which may be a step of `other`. It does not say of which
-/// workflow.
+/// Whether an object is a run of a Schedule that may be a step of `other`. The run does not name
+/// its workflow.
 #[must_use]
 pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
     let (own, above) = (object.reference(), &other.object);
@@ -350,7 +355,8 @@ pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
     near && has_schedule && is_run()
 }
 
-/// Whether an engine is the one that a schedule starts, which starts no other while there is one of its own name.
+/// Whether a ChaosEngine is the one that a ChaosSchedule starts. The schedule starts no other while
+/// an engine with its name exists.
 #[must_use]
 pub fn is_engine_of(engine: &Object, schedule: &ObjectRef) -> bool {
     let own = engine.reference();
@@ -431,7 +437,7 @@ mod tests {
         assert!(!is_step_of(&step, &workflow));
     }
 
-    /// A workflow that kills once, and has a Schedule that kills again and again.
+    /// Returns a workflow with a one-off pod kill and a Schedule of pod kills.
     fn recurring() -> Experiment {
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}});
         let schedule = json!({"schedule": "@every 1h", "concurrencyPolicy": "Forbid",

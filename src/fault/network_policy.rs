@@ -1,4 +1,4 @@
-//! A NetworkPolicy: which pods it selects, and whom it lets them talk to.
+//! Parses a NetworkPolicy: the pods that it selects and the traffic that it allows.
 
 use std::net::IpAddr;
 
@@ -6,85 +6,85 @@ use super::Unreadable;
 use crate::object::{Field, Object};
 use crate::selector::LabelSelector;
 
-/// A NetworkPolicy. A pod that some policy selects may talk, in the directions that policy governs,
-/// only to those that one of the policies selecting it lets through.
+/// A NetworkPolicy. In each direction that a policy governs, the pods it selects may communicate
+/// only with peers that one of the policies selecting them allows.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NetworkPolicy {
-    /// Namespace, and that of the pods it selects.
+    /// Namespace of the policy and of the pods it selects.
     pub namespace: String,
     /// Name.
     pub name: String,
     /// The pods it selects.
     pub pods: LabelSelector,
-    /// Who may come in; `None` where it does not govern that direction.
+    /// Ingress rules; `None` if the policy does not govern ingress.
     pub ingress: Option<Vec<Rule>>,
-    /// Where they may go; `None` where it does not govern that direction.
+    /// Egress rules; `None` if the policy does not govern egress.
     pub egress: Option<Vec<Rule>>,
 }
 
-/// What is let through: these peers at these ports. An empty list is all of them.
+/// Allows traffic with these peers on these ports. An empty list allows all.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rule {
-    /// At the other end.
+    /// Peers at the other end.
     pub peers: Vec<Peer>,
-    /// Of the pod that is talked to.
+    /// Ports of the destination pod.
     pub ports: Vec<Port>,
 }
 
-/// Who is at the other end.
+/// The other end of a connection.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Peer {
-    /// Pods of the namespaces that match, of the policy's own where none are said.
+    /// Pods in the matching namespaces, or in the policy's own if there is no namespace selector.
     Pods {
-        /// The namespaces.
+        /// The `namespaceSelector`.
         namespaces: Option<LabelSelector>,
-        /// The pods.
+        /// The `podSelector`.
         pods: LabelSelector,
     },
-    /// Addresses.
+    /// An `ipBlock`.
     Block {
-        /// Those of this block.
+        /// The CIDR.
         within: String,
-        /// But not of these.
+        /// CIDRs that are excluded from it.
         except: Vec<String>,
     },
 }
 
-/// A port, or several.
+/// A port or a range of ports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Port {
     /// `TCP`, `UDP` or `SCTP`.
     pub protocol: String,
-    /// Which of that protocol.
+    /// Ports of that protocol.
     pub number: PortNumber,
 }
 
-/// Which ports of a protocol.
+/// The ports that a rule matches.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PortNumber {
-    /// All of them.
+    /// All ports.
     Any,
-    /// From the first to the last.
+    /// An inclusive range.
     Between(u32, u32),
-    /// The one that the container calls so.
+    /// A named container port.
     Named(String),
 }
 
 const DIRECTIONS: &str = "one of Ingress, Egress";
 const PROTOCOLS: &[&str] = &["TCP", "UDP", "SCTP"];
-const PORTS: &str = "a port from 1 to 65535, or the name of one";
+const PORTS: &str = "a port number from 1 to 65535, or a port name";
 
 impl NetworkPolicy {
     /// Reads a NetworkPolicy.
     ///
     /// # Errors
-    /// When a field has the wrong type, or says what no NetworkPolicy may say.
+    /// Fails if a field has the wrong type or a value that is invalid in a NetworkPolicy.
     pub fn read(object: &Object) -> Result<Self, Unreadable> {
         let spec = object.spec();
         let (ingress, egress) = (spec.get("ingress"), spec.get("egress"));
         let rules = (rules(&ingress, "from")?, rules(&egress, "to")?);
         let types = types(&spec.get("policyTypes"))?;
-        // Ingress is governed unless the types say otherwise, egress where types or rules name it.
+        // Without `policyTypes`, ingress is always governed, and egress only if it has rules.
         let governs = |direction: &str, default: bool| match types.as_slice() {
             [] => default,
             types => types.iter().any(|each| each == direction),
@@ -110,7 +110,7 @@ impl NetworkPolicy {
 }
 
 impl Rule {
-    /// Whether it lets everything through.
+    /// Whether the rule allows all traffic.
     fn lets_all(&self) -> bool {
         self.peers.is_empty() && self.ports.is_empty()
     }
@@ -126,7 +126,7 @@ fn types(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
     }
 }
 
-/// The rules of a direction. One that is null says nothing, and lets nothing through.
+/// Reads the rules of one direction. A null rule is skipped and allows nothing.
 fn rules(field: &Field<'_>, peers: &str) -> Result<Vec<Rule>, Unreadable> {
     let rules = field.items()?;
     let rule = |rule: &Field<'_>| {
@@ -185,7 +185,7 @@ fn cidr(field: &Field<'_>) -> Result<String, Unreadable> {
     };
     text.split_once('/')
         .and_then(read)
-        .ok_or_else(|| field.unreadable("a block of addresses such as 10.0.0.0/8"))?;
+        .ok_or_else(|| field.unreadable("a CIDR such as 10.0.0.0/8"))?;
     Ok(text.to_owned())
 }
 
@@ -204,7 +204,7 @@ fn port(field: &Field<'_>) -> Result<Port, Unreadable> {
 fn port_number(field: &Field<'_>, end: &Field<'_>) -> Result<PortNumber, Unreadable> {
     let Some(value) = field.value() else {
         return if end.is_set() {
-            Err(end.unreadable("a port beside it"))
+            Err(end.unreadable("port to be set as well"))
         } else {
             Ok(PortNumber::Any)
         };
@@ -219,7 +219,7 @@ fn port_number(field: &Field<'_>, end: &Field<'_>) -> Result<PortNumber, Unreada
     let first = number(field)?;
     let last = if end.is_set() { number(end)? } else { first };
     if last < first {
-        return Err(end.unreadable(format!("a port from {first} on")));
+        return Err(end.unreadable(format!("a port number of at least {first}")));
     }
     Ok(PortNumber::Between(first, last))
 }

@@ -1,8 +1,8 @@
-//! Nodes that are cordoned and tainted by hand.
+//! Reader for manual cordons and taints of nodes.
 //!
-//! A cordon moves nobody. A drain is a cordon and then evictions one by one, each of which is judged
-//! by itself, so that the cordon is no fault. A taint that does not let run takes every pod away at
-//! once, and asks no budget.
+//! A cordon moves no pods, so it is not a fault. A drain is a cordon followed by evictions, each of
+//! which is judged separately. A `NoExecute` taint removes all pods at once and ignores
+//! PodDisruptionBudgets.
 
 use serde_json::Value;
 
@@ -13,10 +13,10 @@ use super::{
 };
 use crate::object::{Field, Object};
 
-/// The key by which somebody says that a machine is off, so that what ran there may start elsewhere.
+/// Taint that marks a machine as shut down, so that its pods may start elsewhere.
 const OFF: &str = "node.kubernetes.io/out-of-service";
 
-/// Reads what changes on a node.
+/// Reads an update of a Node.
 pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
     let before = old.spec().get("taints");
     let known: Vec<&Value> = before.items()?.iter().filter_map(Field::value).collect();
@@ -29,7 +29,7 @@ pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
         {
             continue;
         }
-        // Of a node that does not answer, it takes away what is lost already.
+        // On a node that is not ready, this taint only removes pods that are already lost.
         if taint.get("key").text()? == Some(OFF) && !new.has_condition(&["Ready"]) {
             continue;
         }
@@ -37,7 +37,7 @@ pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
             faults.push(expulsion(new, &taint));
             notes.push(note(
                 &taint,
-                "a taint with NoExecute removes pods without asking their budgets",
+                "a NoExecute taint removes pods without respecting their PodDisruptionBudgets",
             ));
         } else {
             notes.push(note(&taint, BARRED));
@@ -55,8 +55,8 @@ pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
     }))
 }
 
-const BARRED: &str = "this moves no pod, but one that goes away cannot come back to this node; \
-    what a drain evicts is judged pod by pod";
+const BARRED: &str = "no pod is evicted, but a deleted pod cannot be rescheduled onto \
+    this node; the evictions of a drain are judged one by one";
 
 fn note(field: &Field<'_>, message: &str) -> Note {
     Note {
@@ -65,7 +65,7 @@ fn note(field: &Field<'_>, message: &str) -> Note {
     }
 }
 
-/// Whether two taints are the same one; when it was added says nothing.
+/// Whether two taints are equal, ignoring `timeAdded`.
 fn same(one: &Value, other: &Value) -> bool {
     ["key", "value", "effect"]
         .iter()
@@ -80,7 +80,8 @@ fn is_cordoned(node: &Object) -> bool {
     node.value().pointer("/spec/unschedulable") == Some(&Value::Bool(true))
 }
 
-/// Every pod of the node that does not put up with the taint goes, now or in a while.
+/// Returns the fault of a `NoExecute` taint: every pod on the node that does not tolerate it is
+/// evicted, now or after a delay.
 fn expulsion(node: &Object, taint: &Field<'_>) -> Fault {
     let field = taint.path().to_owned();
     let key = |name| taint.value().map_or("", |it| text(it, name)).to_owned();
@@ -96,7 +97,7 @@ fn expulsion(node: &Object, taint: &Field<'_>) -> Fault {
         action: Action::NodeDrain,
         effect: Effect::Down,
         aim: Aim::Pods(Target::all_of(query, &field)),
-        // The pods come back elsewhere, or when somebody takes the taint away.
+        // The pods return on another node, or when the taint is removed.
         lifetime: Lifetime::Forever,
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),

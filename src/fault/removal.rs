@@ -1,4 +1,4 @@
-//! A pod deleted or evicted by hand: the oldest chaos tool there is.
+//! Reader for the manual deletion or eviction of a pod.
 
 use std::time::Duration;
 
@@ -11,15 +11,15 @@ use crate::object::{Object, ObjectRef};
 
 const NAME: &str = "metadata.name";
 
-/// What is said of a deletion that does not wait.
-const AT_ONCE: &str = "a grace period of 0 frees the name at once: nothing is shut down in order, \
-    and its successor may start while it still runs";
+/// Warning for a force deletion.
+const AT_ONCE: &str = "a grace period of 0 frees the pod name immediately: there is no \
+    graceful shutdown, and the replacement may start while the old pod is still running";
 
-/// What the deletion of a pod does, or an Eviction of one, which names it; `None` where that is no
-/// fault. `grace` is how many seconds it is given, where the request says so.
+/// Reads the deletion or Eviction of a pod; `None` if it is not a fault. `grace` is the grace
+/// period in seconds, if the request sets one.
 ///
 /// # Errors
-/// When the object has no name, so that its victim cannot be told.
+/// Fails if the object has no name, so that the victim cannot be identified.
 pub fn read_removal(object: &Object, grace: Option<i64>) -> Result<Option<Experiment>, Unreadable> {
     if !object.is("", "Pod") && !object.is("policy", "Eviction") {
         return Ok(None);
@@ -40,7 +40,7 @@ pub fn read_removal(object: &Object, grace: Option<i64>) -> Result<Option<Experi
 }
 
 fn kill(pod: &ObjectRef, grace: Option<i64>) -> Fault {
-    // Below zero the API server takes 1 for it.
+    // The API server treats a negative grace period as 1.
     let seconds = grace.map(|it| u64::try_from(it).unwrap_or(1));
     let query = PodQuery {
         namespaces: Namespaces::Named(vec![pod.namespace.clone()]),

@@ -1,4 +1,5 @@
-//! How often something recurs, and how many of its runs may hurt at the same time.
+//! Computes how often an experiment recurs, and how many of its runs may be in effect at the same
+//! time.
 
 use std::time::Duration;
 
@@ -8,17 +9,17 @@ use jiff::tz::TimeZone;
 use super::{Effect, Fault, Lifetime, Overlap, Recurrence, Unreadable};
 use crate::calendar::{self, Dialect, Schedule};
 
-/// How long a victim of a one-shot action is assumed to be away. A tick within that time may take
-/// another pod while the first is not back.
+/// Assumed recovery time of the victim of a one-shot action. A tick within that time may take down
+/// another pod before the first is back.
 pub(super) const ASSUMED_RECOVERY: Duration = Duration::from_mins(5);
 
-/// The gap between ticks that never come.
+/// Gap of a schedule that never ticks.
 const NEVER: Duration = Duration::MAX;
 
-/// The start of the year whose changes of clocks stand for those of every year.
+/// Start of the year whose daylight saving transitions represent those of every year.
 const SAMPLE_YEAR: Timestamp = Timestamp::constant(1_767_225_600, 0);
 
-/// When runs start, and whether one waits for the other.
+/// The shortest gap between the starts of runs, and whether runs may overlap.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Rhythm {
     pub(super) gap: Duration,
@@ -26,8 +27,8 @@ pub(super) struct Rhythm {
 }
 
 impl Rhythm {
-    /// Counts the draws of all runs that may hurt together. What kills leaves its victim away for a
-    /// while after its end.
+    /// Multiplies the draws of each fault by the number of runs that may be in effect together. A
+    /// killed victim stays down for a while after its run ends.
     pub(super) fn stack(self, faults: &mut [Fault]) {
         for fault in faults {
             fault.overlap = fault.overlap.times(self.runs(fault));
@@ -44,7 +45,8 @@ impl Rhythm {
         }
     }
 
-    /// How many runs may start while the victims of one that is over, and lasted this long, are not back.
+    /// Returns how many runs may start before the victims of a finished run with this lifetime have
+    /// recovered.
     pub(super) fn behind(self, lifetime: Lifetime) -> Overlap {
         let gap = match lifetime {
             Lifetime::For(span) => self.gap.max(span),
@@ -54,7 +56,8 @@ impl Rhythm {
         at_once(ASSUMED_RECOVERY.as_nanos().div_ceil(gap.as_nanos().max(1)))
     }
 
-    /// How many runs that last this long hurt at the same time. What is down is not back as soon as its run is over.
+    /// Returns how many runs of this duration may be in effect at the same time. A pod that was
+    /// taken down needs time to recover after its run.
     pub(super) fn hurting(self, span: Duration, effect: Effect) -> u128 {
         let recovery = if effect >= Effect::Down {
             ASSUMED_RECOVERY
@@ -73,8 +76,8 @@ impl Rhythm {
 }
 
 impl Recurrence {
-    /// The time between two runs of a fault that lasts this long after which the victims of the first are taken to be
-    /// back; `None` where runs are as far apart, or never end.
+    /// Returns the gap between runs that the victims of a fault with this lifetime need to recover.
+    /// Returns `None` if the runs are already that far apart, or never end.
     #[must_use]
     pub fn lacking_gap(&self, lifetime: Lifetime) -> Option<Duration> {
         let needed = match lifetime {
@@ -86,18 +89,19 @@ impl Recurrence {
     }
 }
 
-/// So many runs at once, one at least; without a bound where they cannot be counted.
+/// Converts a number of concurrent runs to an overlap of at least one, which is unbounded on
+/// overflow.
 pub(super) fn at_once(runs: u128) -> Overlap {
     u32::try_from(runs.max(1)).map_or(Overlap::Unbounded, Overlap::AtMost)
 }
 
-/// The shortest time between two ticks of a schedule, over a year.
+/// Returns the shortest time between two ticks of a schedule, over a year.
 pub(super) fn shortest_gap(schedule: &Schedule) -> Duration {
     schedule.shortest_gap(SAMPLE_YEAR).unwrap_or(NEVER)
 }
 
-/// A recurrence after these schedules, all in one zone unless they name their own (UTC where none is
-/// named: its clocks never change, so that no gap is missed by much).
+/// Parses schedules into a recurrence. They share `time_zone` unless they name their own. The
+/// default is UTC, which has no daylight saving time, so no gap is off by much.
 pub(super) fn recurrence(
     schedules: Vec<String>,
     field: String,
@@ -128,9 +132,9 @@ pub(super) fn recurrence(
     })
 }
 
-/// The shortest time between any two ticks of several schedules within a year. Where there are too
-/// many ticks to look at, two may fall together; so may those of an `@every`, since nobody knows when
-/// it began.
+/// Returns the shortest time between any two ticks of several schedules within a year. Returns zero
+/// if there are too many ticks to check, or if one is an `@every`, whose start time is unknown: two
+/// ticks may then coincide.
 fn gap_of_any(schedules: &[Schedule]) -> Duration {
     const MOST: usize = 2_000;
     if schedules.iter().any(Schedule::is_adrift) {
@@ -203,7 +207,7 @@ mod tests {
             Duration::from_hours(24 * 365)
         );
         assert_eq!(gap(&["* * * * *", "30 2 * * *"]), Duration::ZERO);
-        // They tick on the same day for the first time on the last one that is looked at.
+        // The first day on which both tick is the last day that is checked.
         assert_eq!(gap(&["0 0 2 1 *", "5 0 * 1 6"]), Duration::from_mins(5));
     }
 
@@ -211,9 +215,9 @@ mod tests {
     fn schedules_that_tick_every_hour_are_compared_over_a_day_or_a_week() {
         let minutes = Duration::from_mins;
         assert_eq!(gap(&["0 * * * *", "30 * * * *"]), minutes(30));
-        // It ticks on Saturdays alone, and the year begins on a Thursday.
+        // The second ticks only on Saturdays, and the year starts on a Thursday.
         assert_eq!(gap(&["0 * * * *", "20 * * * 6"]), minutes(20));
-        // A year of these is too much to look at.
+        // A year of these has too many ticks to check.
         assert_eq!(gap(&["0 * * * *", "20 * 1 * *"]), Duration::ZERO);
     }
 

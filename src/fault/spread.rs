@@ -1,19 +1,19 @@
-//! How far faults are felt beyond the pods that they are aimed at.
+//! How far the effect of a fault extends beyond the pods that it targets.
 
 use super::{Action, Experiment, Fault, Tool};
 
-/// By whom a fault of a pod is felt beside that pod, ordered by reach.
+/// Pods that a fault affects in addition to its target, ordered by extent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Spread {
-    /// By nobody.
+    /// No other pods.
     Nobody,
-    /// By everything on its node, where it uses the network of that.
+    /// Every pod on the node, if the target uses the host network.
     SharedNetwork,
-    /// By everything on its node.
+    /// Every pod on the node.
     Node,
 }
 
-/// The actions that act where a pod has its network.
+/// Actions that act in the network namespace of a pod.
 const NETWORK: &[Action] = &[
     Action::NetworkPartition,
     Action::NetworkDelay,
@@ -23,11 +23,11 @@ const NETWORK: &[Action] = &[
     Action::NetworkBandwidth,
 ];
 
-/// The tools whose partitions are NetworkPolicies, which do not hold on the network of a node.
+/// Tools that partition with NetworkPolicies, which do not apply to the host network.
 const BY_POLICY: &[Tool] = &[Tool::Kubernetes, Tool::Litmus];
 
 impl Spread {
-    /// How far a fault of this tool is felt.
+    /// Returns the spillover of a fault injected by `tool`.
     #[must_use]
     pub fn of(fault: &Fault, tool: Tool) -> Self {
         let by_policy = fault.action == Action::NetworkPartition && BY_POLICY.contains(&tool);
@@ -40,7 +40,7 @@ impl Spread {
         }
     }
 
-    /// Whether everything on the node of a pod feels it.
+    /// Whether every pod on the target's node is affected.
     #[must_use]
     pub fn covers(self, host_network: bool) -> bool {
         match self {
@@ -52,7 +52,7 @@ impl Spread {
 }
 
 impl Experiment {
-    /// How far the fault that reaches farthest is felt.
+    /// Returns the widest spillover among the faults.
     #[must_use]
     pub fn spread(&self) -> Spread {
         let faults = self.faults.iter();

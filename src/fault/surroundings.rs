@@ -1,5 +1,5 @@
-//! The objects that chaos objects refer to, and without which nobody can tell what they do: the
-//! ChaosExperiment that an engine names, the template of a workflow, the rights of an account.
+//! The objects that chaos objects refer to and that are needed to interpret them: the
+//! ChaosExperiment of an engine, the template of a workflow, the RBAC rules of a ServiceAccount.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,10 +10,9 @@ use crate::object::{Object, ObjectRef};
 /// API group and kind.
 type Kind<'k> = (&'k str, &'k str);
 
-/// The API group of what tells rights.
 const RIGHTS: &str = "rbac.authorization.k8s.io";
 
-/// The kinds that are kept, because a reader asks for them.
+/// Kinds that are stored because a reader needs them.
 const KINDS: &[Kind<'static>] = &[
     (LITMUS, "ChaosEngine"),
     (LITMUS, "ChaosExperiment"),
@@ -27,26 +26,26 @@ const KINDS: &[Kind<'static>] = &[
     (RIGHTS, "RoleBinding"),
 ];
 
-/// Shared, so that surroundings with a few objects more are cheap.
+/// Objects are shared, so that a copy with a few more objects is cheap.
 type ByName = BTreeMap<String, Arc<Object>>;
 
-/// What is known of the objects around a chaos object.
+/// The known objects that a chaos object may refer to.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Surroundings {
     kinds: BTreeMap<Kind<'static>, BTreeMap<String, ByName>>,
-    /// The kinds whose objects are all known.
+    /// Kinds for which every object is known.
     told: BTreeSet<Kind<'static>>,
 }
 
 impl Surroundings {
-    /// Nothing is known: a chaos object stands alone.
+    /// No objects are known.
     pub const NONE: &Self = &Self {
         kinds: BTreeMap::new(),
         told: BTreeSet::new(),
     };
 
-    /// The worst that there may be around a workload: nobody's rights are known, and no engine answers for a program of
-    /// Litmus.
+    /// Returns the worst case for a workload: no RBAC permissions are known, and there is no
+    /// ChaosEngine to account for a Litmus workload.
     #[must_use]
     pub fn worst() -> Self {
         Self {
@@ -55,8 +54,8 @@ impl Surroundings {
         }
     }
 
-    /// Those of `objects` that a chaos object may refer to. Of two with the same name, the later
-    /// one counts.
+    /// Collects the `objects` that a chaos object may refer to. Of two with the same name, the
+    /// later one wins.
     #[must_use]
     pub fn of(objects: &[Object]) -> Self {
         let mut around = Self::default();
@@ -67,8 +66,8 @@ impl Surroundings {
         around
     }
 
-    /// These surroundings once `objects` have been applied as well. They take the place of those
-    /// that have their names; what was not known of a kind still is not.
+    /// Returns a copy with `objects` applied, replacing those with the same names. A kind that was
+    /// not fully known stays so.
     #[must_use]
     pub fn with<'o>(&self, objects: impl IntoIterator<Item = &'o Object>) -> Self {
         let mut around = self.clone();
@@ -78,25 +77,25 @@ impl Surroundings {
         around
     }
 
-    /// Whether objects of this kind are kept.
+    /// Whether objects of this kind are stored.
     #[must_use]
     pub fn keeps(object: &Object) -> bool {
         KINDS.iter().any(|(group, kind)| object.is(group, kind))
     }
 
-    /// API group and kind of everything that is kept.
+    /// Returns the API group and kind of every stored kind.
     pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
         KINDS.iter().copied()
     }
 
-    /// Keeps an object of a cluster that is listed, in place of what had its name.
+    /// Stores an object listed from a cluster, replacing any with the same name.
     pub fn put(&mut self, object: Arc<Object>) {
         if let Some(kind) = self.place(object) {
             self.told.insert(kind);
         }
     }
 
-    /// Whether an object of this name is kept.
+    /// Whether an object with this name is stored.
     #[must_use]
     pub fn has(&self, reference: &ObjectRef) -> bool {
         let kind = (reference.group.as_str(), reference.kind.as_str());
@@ -104,7 +103,7 @@ impl Surroundings {
             .is_some()
     }
 
-    /// Forgets an object.
+    /// Removes an object.
     pub fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
         self.retain(kind, |namespace, name| {
@@ -112,7 +111,7 @@ impl Surroundings {
         });
     }
 
-    /// Takes what others hold of a kind, which is all there is of it.
+    /// Replaces all objects of a kind with those in `others`, and marks the kind as fully known.
     pub fn adopt(&mut self, kind: Kind<'_>, others: &Self) {
         if let Some(known) = KINDS.iter().copied().find(|known| *known == kind) {
             let places = others.kinds.get(&known).cloned();
@@ -121,7 +120,7 @@ impl Surroundings {
         }
     }
 
-    /// Forgets every object of a kind but those that `keep` wants, by namespace and name.
+    /// Retains only the objects of a kind whose namespace and name `keep` accepts.
     fn retain(&mut self, kind: Kind<'_>, keep: impl Fn(&str, &str) -> bool) {
         let known = KINDS.iter().find(|known| **known == kind);
         let places = known.and_then(|known| self.kinds.get_mut(known));
@@ -140,7 +139,7 @@ impl Surroundings {
         Some(kind)
     }
 
-    /// These surroundings where nobody's rights are known.
+    /// Returns a copy in which no RBAC objects are known.
     #[must_use]
     pub fn without_rights(&self) -> Self {
         let mut around = self.clone();
@@ -149,28 +148,28 @@ impl Surroundings {
         around
     }
 
-    /// Whether objects of this kind are known at all. Where none is, one that is missing may well
-    /// exist; where some are, it does not.
+    /// Whether the objects of this kind are known. If so, a missing object does not exist;
+    /// otherwise it may.
     #[must_use]
     pub fn knows(&self, kind: Kind<'_>) -> bool {
         self.told.contains(&kind)
     }
 
-    /// The object of this kind, namespace (empty where the kind has none) and name.
+    /// Returns the object with this kind, namespace (empty if cluster-scoped) and name.
     #[must_use]
     pub fn find(&self, kind: Kind<'_>, namespace: &str, name: &str) -> Option<&Object> {
         let found = self.of_kind(kind)?.get(namespace)?.get(name);
         found.map(Arc::as_ref)
     }
 
-    /// Every object of a kind in one namespace, by name.
+    /// Returns the objects of a kind in one namespace, sorted by name.
     pub fn within(&self, kind: Kind<'_>, namespace: &str) -> impl Iterator<Item = &Object> {
         let place = self.of_kind(kind).and_then(|it| it.get(namespace));
         let objects = place.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
     }
 
-    /// Every object of a kind, by namespace and name.
+    /// Returns the objects of a kind, sorted by namespace and name.
     pub fn all(&self, kind: Kind<'_>) -> impl Iterator<Item = &Object> {
         let places = self.of_kind(kind).into_iter().flat_map(BTreeMap::values);
         places.flat_map(BTreeMap::values).map(Arc::as_ref)

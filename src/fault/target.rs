@@ -1,4 +1,4 @@
-//! Which pods and nodes a fault is aimed at, as its tool would select them.
+//! The pods and nodes that a fault targets, as its tool would select them.
 
 use super::writes::RECORDS;
 use crate::object::ObjectRef;
@@ -7,9 +7,9 @@ use crate::selector::LabelSelector;
 /// A selection and how many of its candidates are drawn.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Target {
-    /// What is selected.
+    /// The pod selection.
     pub selection: Selection,
-    /// How many of the candidates are drawn.
+    /// Number of candidates that are drawn.
     pub mode: Mode,
     /// The field that holds the mode, for denials that name it.
     pub mode_field: String,
@@ -20,7 +20,8 @@ pub struct Target {
 }
 
 impl Target {
-    /// All pods of a query, which stands at `field` with all that is said of it.
+    /// Targets all pods of a query, with `field` as the path of the mode, the value and the
+    /// selector.
     pub(super) fn all_of(query: PodQuery, field: &str) -> Self {
         Self {
             selection: Selection {
@@ -34,7 +35,8 @@ impl Target {
         }
     }
 
-    /// Whether its pods are those that its tool has drawn and written down: no mode or value makes them fewer.
+    /// Whether the pods are those that the tool has already drawn and recorded, so that no mode or
+    /// value can reduce them.
     #[must_use]
     pub fn is_drawn(&self) -> bool {
         self.mode_field.split('.').eq(RECORDS.iter().copied())
@@ -44,16 +46,16 @@ impl Target {
 /// A union of pod queries.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Selection {
-    /// The queries; their answers are joined in this order.
+    /// The queries. Their results are concatenated in this order.
     pub queries: Vec<PodQuery>,
-    /// What counts as one entry of the list that the mode draws from.
+    /// Rule for counting the entries of the list that the mode draws from.
     pub list: Listing,
 }
 
-/// What the tool counts when it draws from its list of candidates.
+/// How the tool counts the entries of its candidate list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Listing {
-    /// Each answer of each query, so that a pod found twice counts twice (Chaos Mesh).
+    /// Every result of every query, so a pod found twice counts twice (Chaos Mesh).
     #[default]
     WithRepeats,
     /// Each pod name once, whatever its namespace (Litmus).
@@ -63,69 +65,71 @@ pub enum Listing {
 /// Conditions on pods that must all hold.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct PodQuery {
-    /// In which namespaces; a namespace listed twice yields its pods twice.
+    /// Namespaces to search. A namespace listed twice yields its pods twice.
     pub namespaces: Namespaces,
-    /// Exactly these names, where given; a name listed twice yields its pod twice.
+    /// Exact pod names, if given. A name listed twice yields its pod twice.
     pub names: Option<Vec<String>>,
-    /// On the pod's labels.
+    /// Selector on the pod's labels.
     pub labels: LabelSelector,
-    /// Pods that match any of these are left out.
+    /// Pods that match any of these are excluded.
     pub except: Vec<LabelSelector>,
-    /// On the pod's annotations.
+    /// Selector on the pod's annotations.
     pub annotations: LabelSelector,
-    /// On the pod's fields, each equal to the value.
+    /// Pod fields, each of which must equal its value.
     pub fields: Vec<(PodField, String)>,
-    /// On the node the pod runs on.
+    /// Condition on the pod's node.
     pub nodes: Option<NodeQuery>,
-    /// On the pod's phase.
+    /// Condition on the pod's phase.
     pub phases: Phases,
-    /// On the pod's owner.
+    /// Condition on the pod's owner.
     pub owner: Option<OwnerQuery>,
-    /// Pods whose owner is of one of these kinds, as objects write them, are left out.
+    /// Excludes pods whose owner has one of these kinds, spelled as in objects.
     pub not_owned_by: Vec<String>,
-    /// Pods that one of these is, or makes, are left out.
+    /// Excludes pods that are one of these objects or are created by one.
     pub not_of: Vec<ObjectRef>,
-    /// Pods that put up with this taint are left out.
+    /// Excludes pods that tolerate this taint.
     pub expelled_by: Option<Taint>,
-    /// On the pod's address: the pod's own, or that of a Service that leads to it.
+    /// Addresses of the pod itself or of a Service that routes to it.
     pub addresses: Option<Vec<String>>,
-    /// On the PersistentVolumeClaims it mounts: one of these. For a database member, only its data PVCs count.
+    /// PersistentVolumeClaims, one of which the pod must mount. For a database member, only its
+    /// data PVCs count.
     pub claims: Option<Vec<String>>,
 }
 
-/// The effect of a taint that takes away what runs already.
+/// The taint effect that evicts running pods.
 pub const EXPELLING: &str = "NoExecute";
 
-/// A taint of that effect.
+/// A taint with the effect `NoExecute`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Taint {
-    /// Its key.
+    /// Taint key.
     pub key: String,
-    /// Its value.
+    /// Taint value.
     pub value: String,
 }
 
-/// In which namespaces a query looks.
+/// The namespaces that a query searches.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub enum Namespaces {
-    /// In all of them.
+    /// All namespaces.
     #[default]
     All,
-    /// In these, in this order.
+    /// These namespaces, in this order.
     Named(Vec<String>),
-    /// In those whose labels match.
+    /// Namespaces whose labels match.
     Labelled(LabelSelector),
-    /// In those that carry this annotation with this value, of the ones named (all when `None`).
+    /// Namespaces that have an annotation with the given value.
     Annotated {
         /// The annotation's key and value.
         annotation: (String, String),
-        /// In these only.
+        /// Restricts the search to these namespaces; `None` means all.
         of: Option<Vec<String>>,
     },
 }
 
 impl Namespaces {
-    /// That of this name; all of them where it is empty, as Kubernetes lists them.
+    /// Returns the named namespace, or all namespaces for an empty name, as in Kubernetes list
+    /// requests.
     pub(super) fn of(name: &str) -> Self {
         match name {
             "" => Self::All,
@@ -172,15 +176,15 @@ impl PodField {
     }
 }
 
-/// Nodes with one of these names, or with these labels, or that are one of these machines.
+/// Selects nodes by name, by label or by machine. A node needs to match only one of them.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct NodeQuery {
-    /// Names.
+    /// Node names.
     pub names: Vec<String>,
-    /// Labels; `None` adds no node.
+    /// Label selector; `None` adds no node.
     pub labels: Option<LabelSelector>,
-    /// How the provider's name of the machine ends, in lower case. Where machines are named, a node
-    /// that is one of them must be known: otherwise what is hit cannot be resolved.
+    /// Lower-case suffixes of the provider ID. If any are given, a matching node must be known;
+    /// otherwise the target cannot be resolved.
     pub machines: Vec<String>,
 }
 
@@ -189,7 +193,7 @@ pub struct NodeQuery {
 pub struct Phases {
     /// Accepted phases.
     pub include: Vec<String>,
-    /// Refused phases.
+    /// Excluded phases.
     pub exclude: Vec<String>,
 }
 
@@ -199,25 +203,25 @@ pub struct OwnerQuery {
     /// Kind in lower case, as Litmus writes it; a ReplicaSet's owner counts instead of the
     /// ReplicaSet. With an API group, as in `cluster.postgresql.cnpg.io`, it is the custom resource of a database.
     pub kind: String,
-    /// Names, where given.
+    /// Owner names, if given.
     pub names: Option<Vec<String>>,
-    /// How the workload is scaled, where it is: only the pods that this concerns.
+    /// Scaling of the workload, if any. Only the pods that it affects match.
     pub scaled: Option<Scaling>,
 }
 
 /// Workloads that are scaled to a number of pods.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Scaling {
-    /// On the labels of the workload itself.
+    /// Selector on the labels of the workload itself.
     pub labels: LabelSelector,
-    /// Of the workloads in order of name, this percentage of the first ones, rounded down, but at
-    /// least one.
+    /// Percentage of the workloads that are scaled, taken in name order. Rounded down, but at least
+    /// one.
     pub percent: u32,
-    /// How many pods each is left with: the pods above that go. `None` is every pod.
+    /// Number of pods that each workload keeps; the rest are removed. `None` targets every pod.
     pub keeps: Option<u32>,
 }
 
-/// How many of a list of candidates are drawn. Draws are random: any of them may be hit.
+/// Number of candidates that are drawn from a list. Draws are random, so any candidate may be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
     /// One.
@@ -232,27 +236,26 @@ pub enum Mode {
     UpToPercent(u32),
     /// This percentage, rounded down, but at least one (Litmus).
     AtLeastOne(u32),
-    /// This percentage, rounded to the nearest number, a half upwards, but no more than so many
-    /// (ChaosBlade, kube-monkey).
+    /// This percentage, rounded half up and capped at a maximum (ChaosBlade, kube-monkey).
     Nearest {
         /// The percentage.
         percent: u32,
-        /// The most.
+        /// The maximum number drawn.
         most: u64,
     },
 }
 
-/// How candidates are parted into sets, each of which is drawn from by itself.
+/// Criterion for splitting candidates into sets that are drawn from separately.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Sets {
-    /// By the value that a pod has under any of these labels, none being a value too (ChaosBlade).
+    /// By the pod's value for any of these labels; a missing value is a value too (ChaosBlade).
     Labels(Vec<String>),
     /// By controlling owner; a pod without one is a set of its own (chaoskube).
     Owners,
 }
 
 impl Mode {
-    /// The most draws from a list of `listed` entries.
+    /// Returns the maximum number of draws from a list of `listed` entries.
     #[must_use]
     pub fn most_draws(self, listed: usize) -> usize {
         let percent = |percent: u32| listed.saturating_mul(percent as usize);
@@ -269,8 +272,8 @@ impl Mode {
         }
     }
 
-    /// The largest number with which this mode draws at most `draws` of `listed` entries; `None`
-    /// where no number above zero does, or the mode has none.
+    /// Returns the largest value for which this mode draws at most `draws` of `listed` entries.
+    /// Returns `None` if no positive value does, or if the mode takes no value.
     #[must_use]
     pub fn at_most(self, draws: u64, listed: usize) -> Option<u64> {
         let listed = u64::try_from(listed).unwrap_or(u64::MAX).max(1);
@@ -292,7 +295,7 @@ impl Mode {
         (number > 0).then_some(number)
     }
 
-    /// The fewest draws from a list of `listed` entries.
+    /// Returns the minimum number of draws from a list of `listed` entries.
     #[must_use]
     pub fn fewest_draws(self, listed: usize) -> usize {
         match self {
@@ -307,16 +310,16 @@ impl Mode {
     }
 }
 
-/// Which nodes a fault is aimed at, and how many of them.
+/// The nodes that a fault targets, and how many of them are drawn.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NodeTarget {
-    /// By name or label; `None` is every node.
+    /// Selection by name or label; `None` means every node.
     pub nodes: Option<NodeQuery>,
     /// Only nodes that run a pod of this selection.
     pub hosting: Option<Selection>,
-    /// How many.
+    /// Number of nodes that are drawn.
     pub mode: Mode,
-    /// The field that holds the choice, for denials that name it.
+    /// The field that holds the selection, for denials that name it.
     pub field: String,
 }
 

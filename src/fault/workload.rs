@@ -1,5 +1,5 @@
-//! Pods and what makes pods: objects that several readers have something to say about, because what
-//! they do is said by their labels and by the programs in their containers.
+//! Reader for Pods and the workloads that create them. Several readers apply to each, because its
+//! behaviour depends on its labels and on the commands in its containers.
 
 use serde_json::Value;
 
@@ -9,10 +9,10 @@ use super::{
 };
 use crate::object::{Field, Object};
 
-/// What one reader sees in an object of these kinds; it answers `None` for those of others.
+/// A reader of one aspect of a workload. Returns `None` if that aspect is absent.
 type Part = fn(&Object, &Surroundings) -> Reading;
 
-/// Everything that may make chaos of a workload. What they find is joined.
+/// All readers that may find chaos in a workload. Their results are merged.
 const PARTS: &[Part] = &[
     raw::read_program,
     krkn::read,
@@ -21,7 +21,7 @@ const PARTS: &[Part] = &[
     chaoskube::read,
 ];
 
-/// Where the pods of a kind are described, seen from the object.
+/// Path of the pod template, by API group and kind.
 const TEMPLATES: &[(&str, &str, &[&str])] = &[
     ("", "Pod", &[]),
     ("", "ReplicationController", &["spec", "template"]),
@@ -37,7 +37,7 @@ const TEMPLATES: &[(&str, &str, &[&str])] = &[
     ),
 ];
 
-/// Reads whatever in a workload is chaos: everything at the same time.
+/// Reads all chaos in a workload, assuming that it all happens at the same time.
 pub(super) fn read(object: &Object, around: &Surroundings) -> Reading {
     let mut joined: Option<Experiment> = None;
     for part in PARTS {
@@ -50,8 +50,8 @@ pub(super) fn read(object: &Object, around: &Surroundings) -> Reading {
     Ok(joined)
 }
 
-/// Whether a workload may be chaos that is live: whether anything in it says so, whatever is around
-/// it, or takes something away while it runs, or whether nobody can tell. What is no workload may be.
+/// Whether a workload may be live chaos, regardless of the objects it refers to: it declares itself
+/// as chaos, disrupts something while it runs, or cannot be read.
 #[must_use]
 pub fn may_be_live(object: &Object) -> bool {
     let labelled = raw::is_marked(object);
@@ -83,32 +83,34 @@ pub(crate) fn mounts_for_audit(object: &Object) -> bool {
     object.is("batch", "CronJob") && read().is_ok_and(|it| it.is_some())
 }
 
-/// Whether an object runs programs to their end, and answers for them itself: a Job, or a pod that nothing else makes.
+/// Whether an object runs to completion and is itself responsible for its commands: a Job, or a Pod
+/// without a controller.
 #[must_use]
 pub fn runs_once(object: &Object) -> bool {
     object.is("batch", "Job") || object.is("", "Pod") && object.controller().is_none()
 }
 
-/// Whether a fault of a program is something that it does. A claim that it mounts is none: it may do nothing with that.
+/// Whether a fault of a workload is an action. Mounting a PVC is not, because the workload may
+/// never touch it.
 #[must_use]
 pub fn strikes(fault: &Fault) -> bool {
     fault.action != Action::DiskCorruption || !matches!(fault.aim, Aim::Pods(_))
 }
 
-/// Both at the same time.
+/// Merges two experiments that run at the same time.
 pub(super) fn join(one: Experiment, other: Experiment) -> Experiment {
     let gap = |recurrence: &Recurrence| recurrence.shortest_gap;
     Experiment {
         faults: joined::<Fault>(one.faults, other.faults),
         notes: joined::<Note>(one.notes, other.notes),
         refusals: joined::<Unreadable>(one.refusals, other.refusals),
-        // One can be said; the faults have been stacked after their own already.
+        // Only one schedule can be reported. Each fault's overlap already reflects its own.
         schedule: one
             .schedule
             .into_iter()
             .chain(other.schedule)
             .min_by_key(gap),
-        // That of the part of which nobody is asked about each run.
+        // Prefer the tool whose runs do not pass through admission.
         tool: if other.tool.runs_are_objects() {
             one.tool
         } else {
@@ -125,23 +127,23 @@ fn joined<T>(mut some: Vec<T>, more: Vec<T>) -> Vec<T> {
     some
 }
 
-/// Whether an object is a pod or makes pods.
+/// Whether an object is a Pod or creates Pods.
 #[must_use]
 pub fn is_workload(object: &Object) -> bool {
     template(object).is_some()
 }
 
-/// The metadata and spec of the pods that an object is or makes; `None` where it makes none.
+/// Returns the metadata and spec of the pods that an object runs, or `None` if it runs none.
 ///
-/// One that is scaled to nothing runs nothing; whoever stops a program by that must not be held up.
-/// When it is scaled up, its pods are judged one by one.
+/// A workload scaled to zero runs nothing, and stopping chaos that way must not be denied. When it
+/// is scaled up, its pods are judged one by one.
 fn running(object: &Object) -> Option<Field<'_>> {
     let scaled = object.at(&["spec", "replicas"]);
     let stopped = scaled.and_then(Value::as_u64) == Some(0);
     template(object).filter(|_| !stopped)
 }
 
-/// The same, whether it runs or not.
+/// Returns the pod template, or the Pod itself, regardless of the replica count.
 fn template(object: &Object) -> Option<Field<'_>> {
     let (_, _, path) = TEMPLATES
         .iter()
@@ -149,8 +151,8 @@ fn template(object: &Object) -> Option<Field<'_>> {
     Some(path.iter().fold(object.root(), |field, key| field.get(key)))
 }
 
-/// The containers that run for an object, those first that are started before the others, and may go on beside
-/// them.
+/// Returns the containers that an object runs. Init containers come first; they may keep running as
+/// sidecars.
 pub(super) fn containers(object: &Object) -> Result<Vec<Field<'_>>, Unreadable> {
     let Some(template) = running(object) else {
         return Ok(Vec::new());
@@ -161,7 +163,7 @@ pub(super) fn containers(object: &Object) -> Result<Vec<Field<'_>>, Unreadable> 
     Ok(containers)
 }
 
-/// A fault for each container that runs something of which nobody can tell what it does.
+/// Returns an unresolved fault for each container that `predicate` matches.
 pub(super) fn untold(
     object: &Object,
     what: &str,
@@ -172,7 +174,7 @@ pub(super) fn untold(
     Ok(running.map(|it| Fault::untold(it.path(), what)).collect())
 }
 
-/// The name of the image that a container runs, without registry, tag and digest.
+/// Returns the name of a container's image, without registry, tag and digest.
 pub(super) fn image<'a>(container: &Field<'a>) -> &'a str {
     let image = container.get("image").text().ok().flatten();
     let untagged = image.unwrap_or_default().split('@').next();
@@ -183,7 +185,7 @@ pub(super) fn image<'a>(container: &Field<'a>) -> &'a str {
         .unwrap_or_default()
 }
 
-/// What an object that says itself that it is chaos does.
+/// Creates the experiment of an object that declares itself as chaos.
 pub(super) fn experiment(object: &Object, tool: Tool, faults: Vec<Fault>) -> Experiment {
     Experiment {
         object: object.reference().clone(),

@@ -1,8 +1,8 @@
-//! Which writes of a chaos object inject, which only keep books, and which forge the books.
+//! Classifies writes to chaos objects: those that inject, those that only update the tool's status
+//! records, and those that forge them.
 //!
-//! Chaos Mesh and Litmus keep their records in the objects people write, without a status
-//! subresource. A record is trusted input to the tool: where one is present the selector is not
-//! asked at all.
+//! Chaos Mesh and Litmus store their records in the objects that users write, without a status
+//! subresource. The tool trusts a record: if one is present, the selector is not evaluated at all.
 
 use serde_json::Value;
 
@@ -11,25 +11,26 @@ use crate::object::Object;
 
 /// The annotation that pauses an experiment or a Schedule of Chaos Mesh.
 pub const PAUSE: &str = "experiment.chaos-mesh.org/pause";
-/// The annotation by which Chaos Mesh drops an object without recovery.
+/// The annotation that makes Chaos Mesh delete an object without recovery.
 pub(super) const FORCED_CLEANUP: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
-/// The label by which a Schedule of Chaos Mesh knows its runs, in every namespace and whoever has made them. They are
-/// paused with it, and go on with it.
+/// The label by which a Chaos Mesh Schedule finds its runs, in any namespace and regardless of
+/// their creator. They are paused and resumed with it.
 pub(super) const OWNER: &str = "managed-by";
 const FINALIZERS: &[&str] = &["metadata", "finalizers"];
 const RECOVERY: &str = "chaos-mesh/records";
-/// Where Chaos Mesh notes down the pods that an experiment holds.
+/// Path at which Chaos Mesh records the target pods of an experiment.
 pub(super) const RECORDS: &[&str] = &["status", "experiment", "containerRecords"];
 const DESIRED_PHASE: &[&str] = &["status", "experiment", "desiredPhase"];
 const ENGINE_STATE: &[&str] = &["spec", "engineState"];
 const ENGINE_STATUS: &[&str] = &["status", "engineStatus"];
 const SCHEDULE_STATE: &[&str] = &["spec", "scheduleState"];
-/// The label by which Litmus finds what it has to stop: everything that it makes for an engine.
+/// The label by which Litmus finds the objects to stop. It is on everything that Litmus creates for
+/// an engine.
 pub(crate) const STOP_LABEL: &str = "chaosUID";
-/// The finalizer with which Litmus aborts before the object goes.
+/// The finalizer with which Litmus aborts an engine before it is deleted.
 pub(super) const ABORT: &str = "chaosengine.litmuschaos.io/finalizer";
 
-/// By what programs are put to rest, where it is none or true: API group, and field of the spec.
+/// API group and spec field that stop a workload when set to zero or true.
 const RESTING: &[(&str, &str)] = &[
     ("", "replicas"),
     ("apps", "replicas"),
@@ -37,7 +38,7 @@ const RESTING: &[(&str, &str)] = &[
     ("batch", "suspend"),
 ];
 
-/// Objects that Chaos Mesh writes for itself; written by hand they inject without a selector.
+/// Kinds that Chaos Mesh writes for its own use. Written manually, they inject without a selector.
 pub const INTERNAL: &[&str] = &[
     "PodNetworkChaos",
     "PodIOChaos",
@@ -45,7 +46,7 @@ pub const INTERNAL: &[&str] = &[
     "WorkflowNode",
 ];
 
-/// The lists of what they do, and to whom.
+/// Spec fields of internal objects that list the faults and their targets.
 const RULES: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
 
 /// Whether only its tool is meant to write this object.
@@ -55,15 +56,15 @@ pub fn is_internal(object: &Object) -> bool {
     reference.group == CHAOS_MESH && INTERNAL.contains(&reference.kind.as_str())
 }
 
-/// A status on a new object that would make its tool skip the selector. The empty shells that the
-/// tool's own mutating webhook adds are none.
+/// Returns an error if a new object has a status that would make its tool skip the selector. The
+/// empty values that the tool's own mutating webhook adds are ignored.
 #[must_use]
 pub fn forged_status(object: &Object) -> Option<Unreadable> {
     if engine_is_active(object)
         && let Some(value) = filled(object, ENGINE_STATUS)
     {
-        let found = format!("a status written by hand ({value})");
-        let expected = "an engine without status";
+        let found = format!("a manually written status ({value})");
+        let expected = "a ChaosEngine without status";
         return Some(Unreadable::new("status.engineStatus", found, expected));
     }
     if object.reference().group != CHAOS_MESH {
@@ -75,22 +76,22 @@ pub fn forged_status(object: &Object) -> Option<Unreadable> {
             let value = filled(object, path)?;
             Some(Unreadable::new(
                 path.join("."),
-                format!("{what} written by hand ({value})"),
+                format!("{what} set manually ({value})"),
                 "an object without status",
             ))
         })
 }
 
-/// A change of records that only the tool may make: it would select again, or hit what the records
-/// name.
+/// Returns an error for a change of records that only the tool may make. The tool would select
+/// again, or hit the pods that the records name.
 #[must_use]
 pub fn forged_change(old: &Object, new: &Object) -> Option<Unreadable> {
     let label = new.label(STOP_LABEL);
     if new.is(LITMUS, "ChaosEngine") && label.is_some() && label != old.label(STOP_LABEL) {
         return Some(Unreadable::new(
             "metadata.labels.chaosUID",
-            format!("\"{}\" written by hand", label.unwrap_or_default()),
-            "no such label: with it, stopping the engine stops nothing",
+            format!("\"{}\" set manually", label.unwrap_or_default()),
+            "no such label, because it prevents stopping the ChaosEngine",
         ));
     }
     if old.reference().group != CHAOS_MESH || old.at(RECORDS) == new.at(RECORDS) {
@@ -98,13 +99,13 @@ pub fn forged_change(old: &Object, new: &Object) -> Option<Unreadable> {
     }
     Some(Unreadable::new(
         "status.experiment.containerRecords",
-        "records changed by hand, after which the experiment is injected again",
-        "the records as they were, or a new object under a new name",
+        "records changed manually, which injects the experiment again",
+        "unchanged records, or a new object with a new name",
     ))
 }
 
-/// Whether an update that leaves the spec alone lets an experiment act: it is un-paused, or about to be, runs again,
-/// its fault is about to be orphaned, or a workload enrols for chaos.
+/// Whether an update that leaves the spec unchanged lets an experiment act: it is resumed or about
+/// to be, it runs again, its fault is about to be orphaned, or a workload opts in to chaos.
 #[must_use]
 pub fn arms(old: &Object, new: &Object) -> bool {
     match old.reference().group.as_str() {
@@ -117,7 +118,8 @@ pub fn arms(old: &Object, new: &Object) -> bool {
         }
         LITMUS => {
             let orphaned = guarded(old, ABORT) && !guarded(new, ABORT) && engine_is_running(new);
-            // One that is said to be over while it is active is run again, even if it ran all the time.
+            // An active engine whose status is set to finished is run again, even if it never
+            // stopped.
             let goes_on = engine_is_running(old) && engine_is_running(new);
             orphaned || engine_is_active(new) && !goes_on
         }
@@ -126,8 +128,8 @@ pub fn arms(old: &Object, new: &Object) -> bool {
     }
 }
 
-/// Whether an update stops an experiment and forges nothing on the way. Whatever else it writes is
-/// judged when the experiment is set going again.
+/// Whether an update stops an experiment without forging anything. Its other changes are judged
+/// when the experiment is resumed.
 #[must_use]
 pub fn stops(old: &Object, new: &Object) -> bool {
     if new.reference().group == argo::GROUP {
@@ -140,7 +142,7 @@ pub fn stops(old: &Object, new: &Object) -> bool {
         || is_internal(new) && recovers(old, new)
 }
 
-/// Whether an update takes rules away, and does nothing else.
+/// Whether an update only removes rules.
 fn recovers(old: &Object, new: &Object) -> bool {
     let rules = |object: &Object, list: &str| {
         let rules = object.at(&["spec", list]).and_then(Value::as_array);
@@ -154,8 +156,8 @@ fn recovers(old: &Object, new: &Object) -> bool {
     changes && changes_only(RULES, old, new) && RULES.iter().all(adds_none)
 }
 
-/// Whether an update does nothing to what runs programs but put it to rest. What goes on after that is judged then: its
-/// spec, or the pods that are made of it.
+/// Whether an update only suspends a workload or scales it to zero. When it is resumed, its spec or
+/// its pods are judged.
 #[must_use]
 pub fn rests(old: &Object, new: &Object) -> bool {
     let group = new.reference().group.as_str();
@@ -168,33 +170,34 @@ pub fn rests(old: &Object, new: &Object) -> bool {
     rows.any(|(_, key)| changes_only(&[*key], old, new)) && !arms(old, new)
 }
 
-/// Whether an update by the account of a tool may be the fault itself, which was judged, or its end: another image of a
-/// pod, taints of a node, another number of pods.
+/// Whether an update by a tool's ServiceAccount may be the injection or recovery of a fault that
+/// was already judged: a change of a pod's image, a node's taints or a replica count.
 #[must_use]
 pub fn carries_out(old: &Object, new: &Object) -> bool {
     let scales = new.reference().group == "apps" && changes_only(&["replicas"], old, new);
     new.is("", "Pod") || new.is("", "Node") || scales && !arms(old, new)
 }
 
-/// Whether an update by the controller that keeps its books in an object sets nothing new going. Litmus stops engines, and
-/// leaves out of their specs what it does not know; they do the same after that. What else others change in a spec is
-/// theirs, as far as anybody knows.
+/// Whether an update by the controller that stores its state in an object starts nothing new.
+/// Litmus stops engines and drops unknown fields from their specs, which does not change what they
+/// do. Spec changes by other tools' controllers are assumed to be their own.
 #[must_use]
 pub fn is_bookkeeping(old: &Object, new: &Object) -> bool {
     let others = new.reference().group != LITMUS;
-    // A definition does nothing by itself, whatever it has engines do, and Litmus keeps no books there.
+    // A ChaosExperiment has no faults of its own, whatever it makes engines do, and Litmus stores
+    // no state in it.
     let does_the_same = || !new.is(LITMUS, "ChaosExperiment") && deeds(old) == deeds(new);
     others || old.at(&["spec"]) == new.at(&["spec"]) || is_at_rest(new) || does_the_same()
 }
 
-/// Whether Litmus starts nothing by an object.
+/// Whether a Litmus object is stopped, so that it starts nothing.
 fn is_at_rest(object: &Object) -> bool {
     let halted = matches!(text(object, SCHEDULE_STATE), Some("halt" | "complete"));
     object.is(LITMUS, "ChaosEngine") && text(object, ENGINE_STATE) == Some("stop")
         || object.is(LITMUS, "ChaosSchedule") && halted
 }
 
-/// What an object does, as far as it tells by itself, without what is only said of it.
+/// Reads the experiment of an object without its referenced objects, and drops the notes.
 pub(super) fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
     let read = super::read(object, Surroundings::NONE)?;
     Ok(read.map(|it| Experiment {
@@ -203,22 +206,23 @@ pub(super) fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
     }))
 }
 
-/// Whether Litmus still works on an engine, or would start it at once, whatever its status says:
-/// one that is stopped while it ran goes on until its operator has found everything.
+/// Whether Litmus is still running an engine or would start it immediately, regardless of its
+/// status. An engine that is stopped while running continues until the operator has found all its
+/// objects.
 #[must_use]
 pub fn engine_is_at_work(object: &Object) -> bool {
     let is_engine = object.is(LITMUS, "ChaosEngine");
     is_engine && (engine_is_active(object) || text(object, ENGINE_STATUS) == Some("initialized"))
 }
 
-/// Whether an update does nothing to a workflow but end it, or keep it from going on.
+/// Whether an update only shuts down or suspends a workflow.
 fn halts(old: &Object, new: &Object) -> bool {
     let ends = text(new, &["spec", "shutdown"]).is_some_and(|word| !word.is_empty());
     let waits = new.at(&["spec", "suspend"]) == Some(&Value::Bool(true));
     (ends || waits) && changes_only(&["shutdown", "suspend"], old, new)
 }
 
-/// Whether nothing of a spec is changed but these fields.
+/// Whether an update changes no spec fields other than `keys`.
 fn changes_only(keys: &[&str], old: &Object, new: &Object) -> bool {
     let rest = |object: &Object| {
         let mut spec = object.value().get("spec").cloned().unwrap_or_default();
@@ -230,21 +234,23 @@ fn changes_only(keys: &[&str], old: &Object, new: &Object) -> bool {
     rest(old) == rest(new)
 }
 
-/// Whether Chaos Mesh is told to pause an object.
+/// Whether an object has the Chaos Mesh pause annotation.
 #[must_use]
 pub fn is_paused(object: &Object) -> bool {
     object.annotation(PAUSE) == Some("true")
 }
 
-/// Whether an experiment that is paused comes under a Schedule, which lets it go on without anybody being asked.
+/// Whether a paused experiment is attached to a Schedule, which can resume it without it being
+/// judged.
 fn is_handed_over(old: &Object, new: &Object) -> bool {
     let owner = new.label(OWNER);
     let changes = owner.is_some() && owner != old.label(OWNER);
     changes && is_paused(new) && new.reference().kind != "Schedule"
 }
 
-/// Whether an experiment is paused until a Schedule lets it go on that has not made it. Whoever lets the Schedule go on
-/// is asked about the runs that it makes, and about nothing else that bears its label.
+/// Whether an experiment is paused until it is resumed by a Schedule that did not create it.
+/// Resuming a Schedule is judged only on the runs that it creates, not on other objects with its
+/// label.
 #[must_use]
 pub fn awaits_schedule(object: &Object) -> bool {
     let reference = object.reference();
@@ -257,7 +263,7 @@ fn forced(object: &Object) -> bool {
     object.annotation(FORCED_CLEANUP) == Some("forced")
 }
 
-/// Whether the tool will recover before the object goes.
+/// Whether the object has this finalizer, so that the tool recovers before the object is deleted.
 fn guarded(object: &Object, finalizer: &str) -> bool {
     let finalizers = object.at(FINALIZERS).and_then(Value::as_array);
     finalizers.is_some_and(|all| all.iter().any(|it| it.as_str() == Some(finalizer)))
@@ -347,7 +353,7 @@ mod tests {
         assert_eq!(forged_change(&before, &after), None);
     }
 
-    /// An object of Chaos Mesh that has hit a pod.
+    /// Returns a Chaos Mesh object that has injected a fault into a pod.
     fn chaos(kind: &str, metadata: &Value, spec: &Value) -> Object {
         let status = json!({"experiment": {"containerRecords": [{"phase": "Injected"}]}});
         Object::new(json!({

@@ -11,19 +11,19 @@ use serde_json::Value;
 
 use super::Unreadable;
 
-/// A field of an object: where it stands and, where it is present and not null, its value.
+/// A field of an object: its path, and its value if that is present and not null.
 ///
-/// Its path is put into words when somebody asks for it, or for a field below it: most fields are
-/// looked at once, and nobody is told where they stand.
+/// The path is formatted lazily, when it or a child field is requested, because most fields are
+/// read once and never appear in an error.
 #[derive(Debug, Clone)]
 pub struct Field<'a> {
-    /// The path of the field above it, and how it is reached from there.
+    /// Path of the parent field, and the step from there to this one.
     below: Option<(Rc<str>, Step<'a>)>,
     path: OnceCell<Rc<str>>,
     value: Option<&'a Value>,
 }
 
-/// How a field is reached from the one above it.
+/// A step from a parent field to a child.
 #[derive(Debug, Clone, Copy)]
 enum Step<'a> {
     Key(&'a str),
@@ -31,7 +31,7 @@ enum Step<'a> {
 }
 
 impl<'a> Field<'a> {
-    /// A field that does not belong to an object yet, at `path`.
+    /// Creates a standalone field at `path`.
     #[must_use]
     pub fn at(path: impl Into<Rc<str>>, value: &'a Value) -> Self {
         Self {
@@ -49,7 +49,7 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// The path from the root of the object, such as `spec.selector.namespaces[0]`.
+    /// Returns the path from the root of the object, such as `spec.selector.namespaces[0]`.
     #[must_use]
     pub fn path(&self) -> &str {
         self.words()
@@ -61,7 +61,7 @@ impl<'a> Field<'a> {
         self.path.get_or_init(words)
     }
 
-    /// The value, where there is one that is not null.
+    /// Returns the value, unless it is absent or null.
     #[must_use]
     pub fn value(&self) -> Option<&'a Value> {
         self.value
@@ -73,23 +73,23 @@ impl<'a> Field<'a> {
         self.value.is_some()
     }
 
-    /// The member `key` of this map.
+    /// Returns the entry `key` of this map.
     #[must_use]
     pub fn get(&self, key: &'a str) -> Self {
         self.below(Step::Key(key), self.value.and_then(|value| value.get(key)))
     }
 
-    /// An error that says what stands here and what would be accepted.
+    /// Creates an error with this field's path and value, and a description of what is accepted.
     #[must_use]
     pub fn unreadable(&self, expected: impl Into<String>) -> Unreadable {
         let found = self.value.map_or_else(|| "missing".to_owned(), brief);
         Unreadable::new(self.path(), found, expected)
     }
 
-    /// The text here, `None` where the field is absent.
+    /// Returns the string, or `None` if the field is absent.
     ///
     /// # Errors
-    /// When it is not a string.
+    /// Fails if the value is not a string.
     pub fn text(&self) -> Result<Option<&'a str>, Unreadable> {
         match self.value {
             None => Ok(None),
@@ -98,32 +98,32 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// The text here, which must be present.
+    /// Returns the string, which must be present.
     ///
     /// # Errors
-    /// When it is missing or not a string.
+    /// Fails if the value is missing or not a string.
     pub fn required_text(&self) -> Result<&'a str, Unreadable> {
         self.text()?.ok_or_else(|| self.unreadable("a string"))
     }
 
-    /// The whole number here, `None` where the field is absent.
+    /// Returns the integer, or `None` if the field is absent.
     ///
     /// # Errors
-    /// When it is not a whole number of 64 bits.
+    /// Fails if the value is not a 64-bit integer.
     pub fn integer(&self) -> Result<Option<i64>, Unreadable> {
         match self.value {
             None => Ok(None),
             Some(value) => value
                 .as_i64()
                 .map(Some)
-                .ok_or_else(|| self.unreadable("a whole number")),
+                .ok_or_else(|| self.unreadable("an integer")),
         }
     }
 
-    /// The truth value here, `None` where the field is absent.
+    /// Returns the boolean, or `None` if the field is absent.
     ///
     /// # Errors
-    /// When it is not a boolean.
+    /// Fails if the value is not a boolean.
     pub fn boolean(&self) -> Result<Option<bool>, Unreadable> {
         match self.value {
             None => Ok(None),
@@ -132,10 +132,10 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// The members of the list here, none where the field is absent.
+    /// Returns the items of the list; empty if the field is absent.
     ///
     /// # Errors
-    /// When it is not a list.
+    /// Fails if the value is not a list.
     pub fn items(&self) -> Result<Vec<Field<'a>>, Unreadable> {
         let Some(value) = self.value else {
             return Ok(Vec::new());
@@ -145,10 +145,10 @@ impl<'a> Field<'a> {
         Ok(items.iter().enumerate().map(field).collect())
     }
 
-    /// The list of strings here, `None` where the field is absent.
+    /// Returns the list of strings, or `None` if the field is absent.
     ///
     /// # Errors
-    /// When it is not a list, or a member is not a string.
+    /// Fails if the value is not a list, or an item is not a string.
     pub fn texts(&self) -> Result<Option<Vec<String>>, Unreadable> {
         if !self.is_set() {
             return Ok(None);
@@ -161,10 +161,10 @@ impl<'a> Field<'a> {
             .map(Some)
     }
 
-    /// The entries of the map here, in key order, none where the field is absent.
+    /// Returns the entries of the map in key order; empty if the field is absent.
     ///
     /// # Errors
-    /// When it is not a map.
+    /// Fails if the value is not a map.
     pub fn entries(&self) -> Result<Vec<(&'a str, Field<'a>)>, Unreadable> {
         let Some(value) = self.value else {
             return Ok(Vec::new());
@@ -176,10 +176,10 @@ impl<'a> Field<'a> {
             .collect())
     }
 
-    /// The keys of the map here, in order, none where the field is absent.
+    /// Returns the keys of the map in order; empty if the field is absent.
     ///
     /// # Errors
-    /// When it is not a map.
+    /// Fails if the value is not a map.
     pub fn keys(&self) -> Result<impl Iterator<Item = &'a str> + use<'a>, Unreadable> {
         let map = match self.value {
             None => None,
@@ -190,10 +190,10 @@ impl<'a> Field<'a> {
         Ok(keys.map(String::as_str))
     }
 
-    /// The map of strings here, `None` where the field is absent.
+    /// Returns the map of strings, or `None` if the field is absent.
     ///
     /// # Errors
-    /// When it is not a map, or a value is not a string.
+    /// Fails if the value is not a map, or an entry is not a string.
     pub fn text_map(&self) -> Result<Option<BTreeMap<String, String>>, Unreadable> {
         if !self.is_set() {
             return Ok(None);
@@ -207,7 +207,7 @@ impl<'a> Field<'a> {
 }
 
 impl Step<'_> {
-    /// The path of the field that it leads to from the one at `above`.
+    /// Appends this step to the path `parent`.
     fn below(self, above: &str) -> Rc<str> {
         let key = match self {
             Self::Index(index) => return format!("{above}[{index}]").into(),
@@ -229,7 +229,7 @@ fn present(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
 }
 
-/// A value as an error message quotes it: whole when short, cut when long.
+/// Formats a value for an error message, truncating it if it is long.
 pub(super) fn brief(value: &Value) -> String {
     const LONGEST: usize = 60;
     let text = value.to_string();

@@ -1,4 +1,4 @@
-//! A Kubernetes object as it was written, how it is named, and typed access to its fields.
+//! Untyped Kubernetes objects, references to them, and typed access to their fields.
 
 mod field;
 mod visible;
@@ -12,12 +12,13 @@ use serde_json::Value;
 
 use field::brief;
 
-/// The annotation in which `kubectl apply`, and Argo CD with it, keeps a document as its author wrote it, before anything was
-/// dropped.
+/// The annotation in which `kubectl apply` and Argo CD store a manifest as its author wrote it,
+/// before any fields were pruned.
 pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// How an object is named: API group, version, kind, namespace and name. Files may hold names that no cluster would take;
-/// of these everything can be seen, on one line, wherever they are printed.
+/// Identity of an object: API group, version, kind, namespace and name. Files may contain names
+/// that no cluster would accept, so line breaks and invisible characters in them are escaped for
+/// printing.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub struct ObjectRef {
     /// API group, empty for the core group.
@@ -50,7 +51,7 @@ pub fn api_version(group: &str, version: &str) -> String {
     }
 }
 
-/// The API group and the version of an `apiVersion`; no group for the core group.
+/// Splits an `apiVersion` into API group and version. The core group is empty.
 #[must_use]
 pub fn group_version(api_version: &str) -> (&str, &str) {
     api_version.split_once('/').unwrap_or(("", api_version))
@@ -66,7 +67,7 @@ impl fmt::Display for ObjectRef {
     }
 }
 
-/// Where what names this namespace is, as `kubectl` would put it.
+/// Returns the namespace, or `default` if it is empty, as `kubectl` does.
 #[must_use]
 pub fn place(namespace: &str) -> &str {
     match namespace {
@@ -75,24 +76,24 @@ pub fn place(namespace: &str) -> &str {
     }
 }
 
-/// A JSON value that is no Kubernetes object.
+/// Error for a JSON value that is not a Kubernetes object.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {problem}")]
 pub struct NotAnObject {
     /// The field that is missing or of the wrong type.
     pub field: &'static str,
-    /// What is wrong with it.
+    /// Description of the problem.
     pub problem: String,
 }
 
-/// A field whose value cannot be understood. It is judged as over every limit.
+/// Error for a field whose value cannot be interpreted. It is judged as exceeding every limit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unreadable {
     /// Path of the field, as `kubectl explain` would write it.
     pub field: String,
-    /// What stands there, quoted.
+    /// The value that was found, quoted.
     pub found: String,
-    /// What would be accepted; empty where what was found says it.
+    /// Description of the accepted values; empty if `found` already explains it.
     pub expected: String,
 }
 
@@ -109,7 +110,7 @@ impl fmt::Display for Unreadable {
 impl std::error::Error for Unreadable {}
 
 impl Unreadable {
-    /// An error about the value at `field`.
+    /// Creates an error about the value at `field`.
     #[must_use]
     pub fn new(
         field: impl Into<String>,
@@ -123,7 +124,7 @@ impl Unreadable {
         }
     }
 
-    /// The same of an object that stands at `field` of another one.
+    /// Prefixes the path, for an object that is embedded at `field` of another.
     #[must_use]
     pub fn within(self, field: &str) -> Self {
         Self {
@@ -133,7 +134,7 @@ impl Unreadable {
     }
 }
 
-/// A Kubernetes object as it was written.
+/// An untyped Kubernetes object, as it was written.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Object {
     reference: ObjectRef,
@@ -141,16 +142,17 @@ pub struct Object {
 }
 
 impl Object {
-    /// Takes a JSON value that has `apiVersion`, `kind` and `metadata`.
+    /// Wraps a JSON value that has `apiVersion` and `kind`. The name and namespace are empty unless
+    /// `metadata` has them.
     ///
     /// # Errors
-    /// When one of them is missing or of the wrong type.
+    /// Fails if `apiVersion` or `kind` is missing, empty or not a string.
     pub fn new(value: Value) -> Result<Self, NotAnObject> {
         let text = |field: &'static str| match value.get(field.trim_start_matches('/')) {
             Some(Value::String(text)) if !text.is_empty() => Ok(text.as_str()),
             Some(other) => Err(NotAnObject {
                 field,
-                problem: format!("{} is no text", brief(other)),
+                problem: format!("must be a non-empty string, found {}", brief(other)),
             }),
             None => Err(NotAnObject {
                 field,
@@ -175,7 +177,7 @@ impl Object {
         Ok(Self { reference, value })
     }
 
-    /// The same object, in `namespace` where it names none itself.
+    /// Sets the namespace if the object has none.
     #[must_use]
     pub fn in_namespace(mut self, namespace: &str) -> Self {
         if self.reference.namespace.is_empty() {
@@ -184,20 +186,20 @@ impl Object {
         self
     }
 
-    /// The same without `metadata.managedFields`: who wrote which field says nothing of what it does, and the
-    /// webhook passes over them while it reads.
+    /// Removes `metadata.managedFields`. Field ownership does not affect what an object does, and
+    /// the webhook skips it while parsing.
     #[must_use]
     pub fn without_managed_fields(self) -> Self {
         self.without("managedFields")
     }
 
-    /// The same as if nothing owned it.
+    /// Removes `metadata.ownerReferences`.
     #[must_use]
     pub fn without_owners(self) -> Self {
         self.without("ownerReferences")
     }
 
-    /// The same without one of its labels.
+    /// Removes one label.
     #[must_use]
     pub fn without_label(mut self, key: &str) -> Self {
         let labels = self.value.pointer_mut("/metadata/labels");
@@ -218,7 +220,7 @@ impl Object {
         self
     }
 
-    /// How the object is named.
+    /// Returns the identity of the object.
     #[must_use]
     pub fn reference(&self) -> &ObjectRef {
         &self.reference
@@ -230,63 +232,64 @@ impl Object {
         self.reference.group == group && self.reference.kind == kind
     }
 
-    /// The whole JSON value.
+    /// Returns the complete JSON value.
     #[must_use]
     pub fn value(&self) -> &Value {
         &self.value
     }
 
-    /// The value below these keys.
+    /// Returns the value at a path of keys.
     #[must_use]
     pub fn at(&self, path: &[&str]) -> Option<&Value> {
         path.iter()
             .try_fold(&self.value, |value, key| value.get(key))
     }
 
-    /// The field at the root, from which all others are reached.
+    /// Returns the root field, from which all others are reached.
     #[must_use]
     pub fn root(&self) -> Field<'_> {
         Field::at("", &self.value)
     }
 
-    /// The field `spec`.
+    /// Returns the `spec` field.
     #[must_use]
     pub fn spec(&self) -> Field<'_> {
         self.root().get("spec")
     }
 
-    /// A label's value.
+    /// Returns the value of a label.
     #[must_use]
     pub fn label(&self, key: &str) -> Option<&str> {
         self.at(&["metadata", "labels", key])?.as_str()
     }
 
-    /// An annotation's value.
+    /// Returns the value of an annotation.
     #[must_use]
     pub fn annotation(&self, key: &str) -> Option<&str> {
         self.at(&["metadata", "annotations", key])?.as_str()
     }
 
-    /// Its uid, where the API server has told it.
+    /// Returns `metadata.uid`, if the API server has set it.
     #[must_use]
     pub fn uid(&self) -> Option<&str> {
         self.at(&["metadata", "uid"])?.as_str()
     }
 
-    /// Whether it is being deleted. A finalizer may hold it for long.
+    /// Whether the object has a `deletionTimestamp`. A finalizer may delay the deletion for a long
+    /// time.
     #[must_use]
     pub fn is_leaving(&self) -> bool {
         let since = self.at(&["metadata", "deletionTimestamp"]);
         since.is_some_and(|since| !since.is_null())
     }
 
-    /// How often what it says was changed, where the API server has told it.
+    /// Returns `metadata.generation`, if the API server has set it.
     #[must_use]
     pub fn generation(&self) -> Option<i64> {
         self.at(&["metadata", "generation"])?.as_i64()
     }
 
-    /// Whether one of these conditions of its status holds.
+    /// Whether a status condition of one of these types is `True`.
     #[must_use]
     pub fn has_condition(&self, types: &[&str]) -> bool {
         let conditions = self.at(&["status", "conditions"]).and_then(Value::as_array);
@@ -298,7 +301,7 @@ impl Object {
         conditions.is_some_and(|all| all.iter().any(holds))
     }
 
-    /// The controlling owner's kind and name.
+    /// Returns the kind and name of the controlling owner.
     #[must_use]
     pub fn controller(&self) -> Option<(&str, &str)> {
         let owners = self.at(&["metadata", "ownerReferences"])?.as_array()?;

@@ -1,8 +1,10 @@
-//! Text of others as it can be shown: what has no sign of its own hides nothing and ends no line.
+//! Escapes untrusted strings for display, so that invisible characters cannot hide text or break
+//! lines.
 
 use std::ops::RangeInclusive;
 
-/// Signs that take no room, end a line, or turn the direction of writing, so that a text reads otherwise than it is.
+/// Characters that have zero width, end a line or change the text direction, and so can disguise a
+/// string.
 const UNSEEN: [RangeInclusive<char>; 6] = [
     '\u{200b}'..='\u{200f}',
     '\u{2028}'..='\u{202e}',
@@ -12,13 +14,13 @@ const UNSEEN: [RangeInclusive<char>; 6] = [
     '\u{e0000}'..='\u{e007f}',
 ];
 
-/// A text of which everything can be seen: what has no sign of its own is spelled, as `\u{1b}`. Its lines stay.
+/// Escapes control and invisible characters, for example as `\u{1b}`. Newlines are preserved.
 #[must_use]
 pub fn visible(text: &str) -> String {
     spelled(text, |c| c != '\n' && is_unseen(c))
 }
 
-/// The same on one line, as names are.
+/// Escapes control and invisible characters, including newlines. Used for names.
 #[must_use]
 pub fn on_one_line(text: &str) -> String {
     spelled(text, is_unseen)
