@@ -1,13 +1,13 @@
-//! A keyed digest, SipHash-2-4: who does not have the key cannot tell which text one is of, and so
-//! cannot try the words of a dictionary.
+//! Keyed hash (SipHash-2-4). Without the key, a digest cannot be matched to its input, which
+//! prevents dictionary attacks.
 
 use siphasher::sip::SipHasher24;
 
-/// What names are hashed with: made of a salt.
+/// SipHash key, derived from a salt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Key(u64, u64);
 
-/// Halves of keys that are not secret: they make two numbers of one salt.
+/// Fixed, public keys that derive the two halves of a key from one salt.
 const HALVES: [Key; 2] = [Key(0, 1), Key(2, 3)];
 
 impl Key {

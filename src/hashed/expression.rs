@@ -1,10 +1,10 @@
-//! An expression of a rule, hashed: its literals, and the labels that it reads by their names. What
-//! computes on the characters of a name may come out otherwise, and is told.
+//! Pseudonymizes the string literals and label keys in a CEL expression. Operations on the
+//! characters of a name may give different results afterwards, so they are reported.
 
 use super::digest::Key;
 use super::text::{self, Text};
 
-/// Functions that look into words.
+/// Functions whose result depends on the characters within a word.
 const WITHIN: &[&str] = &[
     "charAt",
     "find",
@@ -18,14 +18,14 @@ const WITHIN: &[&str] = &[
     "substring",
 ];
 
-/// Functions that look at the beginning of their text, and at the end of it.
+/// Substring tests, and whether the start and the end of their argument can fall inside a word.
 const EDGES: &[(&str, bool, bool)] = &[
     ("contains", true, true),
     ("endsWith", true, false),
     ("startsWith", false, true),
 ];
 
-/// What has labels, or the like, as its fields.
+/// Maps whose keys can be selected like fields.
 const KEYED: &[&str] = &["annotations", "labels"];
 
 /// Hashes the literals of an expression.
@@ -49,7 +49,7 @@ pub(super) fn hash(key: Key, expression: &str) -> Text {
 struct Hashing<'e> {
     key: Key,
     hashed: Text,
-    /// What came before and was no space, the last at the end.
+    /// Preceding non-whitespace tokens, in source order.
     words: Vec<&'e str>,
 }
 
@@ -92,7 +92,7 @@ impl<'e> Hashing<'e> {
         self.hashed.text.extend([quotes, &text, end]);
     }
 
-    /// Whether the key of a label is next, as in `labels.team`.
+    /// Whether the next token is a label key, as in `labels.team`.
     fn is_key(&self) -> bool {
         let dots = match (self.before(0), self.before(1)) {
             ("?", ".") => 2,
@@ -112,17 +112,18 @@ impl<'e> Hashing<'e> {
     }
 }
 
-/// Whether a text begins, or ends, within a word: one that is no word there is a border of words.
+/// Whether a literal's first or last character, before and after hashing, is part of a word. Any
+/// other character is a word boundary.
 fn changes(old: Option<char>, new: Option<char>) -> bool {
     old.is_some_and(char::is_alphanumeric) && new.is_some_and(char::is_alphanumeric)
 }
 
-/// Whether a literal behind this word is raw: a backslash in it is a character like any other.
+/// Whether this prefix starts a raw literal, in which a backslash is an ordinary character.
 fn is_raw(before: &str) -> bool {
     matches!(before, "r" | "R" | "br" | "bR" | "Br" | "BR")
 }
 
-/// How many bytes the next piece of an expression has: a literal, a word, a comment or a character.
+/// Returns the byte length of the next token: a literal, an identifier, a comment or one character.
 fn next(text: &str, raw: bool) -> usize {
     let first = text.chars().next().map_or(0, char::len_utf8);
     if text.starts_with("//") {
@@ -138,11 +139,11 @@ fn next(text: &str, raw: bool) -> usize {
 fn quotes(text: &str) -> &str {
     let one = text.get(..1).unwrap_or_default();
     let three = text.get(..3).filter(|it| *it == one.repeat(3));
-    // An empty literal is two, and never the beginning of three.
+    // An empty literal is two quotes, and never the start of a triple quote.
     three.unwrap_or(one)
 }
 
-/// How many bytes a literal has; what does not end is one to the end.
+/// Returns the byte length of a literal. An unterminated literal extends to the end of the input.
 fn literal(text: &str, raw: bool) -> usize {
     let quotes = quotes(text);
     let mut at = quotes.len();

@@ -1,6 +1,8 @@
-//! Names that can be given to others: every text of an object is hashed word by word, with a salt, and
-//! the same everywhere. Names that are equal stay equal, those that are made of others are still made
-//! of them, and the words that verdicts depend on stay: so a verdict is the same as before.
+//! Pseudonymizes names so that objects can be shared.
+//!
+//! Every string in an object is hashed word by word with a salt, the same way everywhere. Equal
+//! names stay equal, compound names are still composed of their parts, and words that verdicts
+//! depend on are preserved, so verdicts do not change.
 
 mod digest;
 mod expression;
@@ -14,7 +16,7 @@ use crate::object::{NotAnObject, Object};
 use digest::Key;
 use text::Text;
 
-/// The fields that hold labels or other names by names of their own.
+/// Fields that hold maps whose keys are user-chosen names, such as labels.
 const NAMED: &[&str] = &[
     "annotationSelectors",
     "annotations",
@@ -33,57 +35,58 @@ const NAMED: &[&str] = &[
     "users",
 ];
 
-/// The fields that hold expressions.
+/// Fields that hold CEL expressions.
 const EXPRESSIONS: &[&str] = &["expression", "messageExpression"];
 
-/// Where names are those of variables, which expressions spell as their own.
+/// Field that lists a policy's variables. Expressions refer to their names as identifiers.
 const VARIABLES: &str = "variables";
 
-/// Objects are not as deep as this; what is deeper is left out.
+/// Maximum nesting depth. Real objects are shallower; deeper values are replaced with `null`.
 const DEEPEST: usize = 200;
 
-/// Gives names others, by a salt.
+/// Replaces names with pseudonyms derived from a salt.
 #[derive(Debug, Clone, Copy)]
 pub struct Hashing {
     key: Key,
 }
 
-/// An object with other names.
+/// An object whose names were replaced with pseudonyms.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Hashed {
-    /// The object.
+    /// The pseudonymized object.
     pub object: Object,
-    /// What may not mean what it did, each with its field.
+    /// Warnings about values whose meaning may have changed, each with its field path.
     pub doubts: Vec<String>,
 }
 
-/// Where a value stands.
+/// Location of a value in an object.
 #[derive(Clone, Copy)]
 struct Place<'p> {
     above: Option<&'p Place<'p>>,
-    /// Its key; of an entry of a list the name that it says, or its number.
+    /// Key of the value. For a list entry, its `name`, or else its index.
     key: &'p str,
     listed: bool,
     depth: usize,
 }
 
 impl Hashing {
-    /// Hashes with this salt. Whoever knows the salt can try names.
+    /// Creates a pseudonymizer. Anyone who knows the salt can test guesses of the original names.
     #[must_use]
     pub fn new(salt: &str) -> Self {
         Self { key: Key::of(salt) }
     }
 
-    /// A text of names.
+    /// Pseudonymizes the names in a string.
     #[must_use]
     pub fn text(&self, text: &str) -> String {
         text::hash(self.key, text).text
     }
 
-    /// A whole object.
+    /// Pseudonymizes an object.
     ///
     /// # Errors
-    /// When what came out is no object, which is not expected of one that was.
+    ///
+    /// Fails if the result is not a valid object, which is not expected for valid input.
     pub fn object(&self, object: &Object) -> Result<Hashed, NotAnObject> {
         let (mut doubts, root) = (Vec::new(), Place::ROOT);
         let value = self.value(object.value(), &root, &mut doubts);
@@ -153,7 +156,10 @@ impl Hashing {
         cut.dedup();
         if !cut.is_empty() {
             let cut = cut.join(", ");
-            doubts.push(format!("{} looks into words: {cut}", place.path()));
+            doubts.push(format!(
+                "{} depends on parts of words, so it may behave differently after hashing: {cut}",
+                place.path()
+            ));
         }
         text
     }
@@ -176,8 +182,7 @@ impl Place<'_> {
         }
     }
 
-    /// Whether the keys of these fields are names: those of labels, or of the labels that pods must
-    /// have for a Service.
+    /// Whether the keys of this map are user-chosen names, as in labels or a Service's selector.
     fn has_names(&self, fields: &Map<String, Value>) -> bool {
         let of_texts = || fields.values().all(Value::is_string);
         let named = NAMED.contains(&self.key) || (self.key == "selector" && of_texts());
@@ -202,7 +207,7 @@ impl Place<'_> {
     }
 }
 
-/// Whether a key may be that of a field: one word, as Kubernetes spells its own.
+/// Whether a key looks like a Kubernetes field name: a single alphanumeric word.
 fn is_field(key: &str) -> bool {
     key.bytes().all(|it| it.is_ascii_alphanumeric())
 }

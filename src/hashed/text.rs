@@ -1,5 +1,5 @@
-//! A text of names, hashed word by word. What stands between words stays, so that a name that is made
-//! of others is still made of them.
+//! Pseudonymizes a string word by word. Separators are preserved, so a compound name is still
+//! composed of its parts.
 
 use std::net::Ipv6Addr;
 
@@ -7,16 +7,16 @@ use super::digest::Key;
 use super::word;
 use crate::calendar::zone;
 
-/// A text, hashed.
+/// Result of pseudonymizing a string.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Text {
-    /// What takes its place.
+    /// The replacement string.
     pub(super) text: String,
-    /// Words that a pattern may cut: what is hashed is whole words.
+    /// Words that a pattern may match only in part. Hashing preserves only whole-word matches.
     pub(super) cut: Vec<String>,
 }
 
-/// Hashes every word of a text that is not known.
+/// Hashes every word of a string that is not in the vocabulary.
 pub(super) fn hash(key: Key, text: &str) -> Text {
     let mut hashed = Text::default();
     let mut rest = text;
@@ -45,7 +45,7 @@ enum Piece {
     Kept,
 }
 
-/// The next piece of a text and how many bytes it has, which are some.
+/// Returns the kind and the byte length of the next token. The length is never zero.
 fn next(text: &str, before: &str) -> (Piece, usize) {
     let first = text.chars().next().map_or(1, char::len_utf8);
     if let Some(length) = escaped(text).or_else(|| address(text)) {
@@ -62,18 +62,18 @@ fn next(text: &str, before: &str) -> (Piece, usize) {
     }
 }
 
-/// How many bytes of the beginning are such characters.
+/// Returns the byte length of the longest prefix whose characters satisfy the predicate.
 fn run(text: &str, such: impl Fn(char) -> bool) -> usize {
     text.find(|it| !such(it)).unwrap_or(text.len())
 }
 
-/// What is escaped is no part of a word: `\n`, or `\d` in a pattern.
+/// Matches an escape sequence, which is not part of a word: `\n`, or `\d` in a pattern.
 fn escaped(text: &str) -> Option<usize> {
     let next = text.strip_prefix('\\')?.chars().next()?;
     Some(next.len_utf8().saturating_add(1))
 }
 
-/// An address of IPv6; those of IPv4 are numbers, which stay anyway.
+/// Matches an IPv6 address. IPv4 addresses consist of numbers, which are preserved anyway.
 fn address(text: &str) -> Option<usize> {
     let length = run(text, |it| it.is_ascii_hexdigit() || matches!(it, ':' | '.'));
     let address = text.get(..length)?;
@@ -81,7 +81,7 @@ fn address(text: &str) -> Option<usize> {
     found.then_some(length)
 }
 
-/// A time zone such as `Europe/Prague`.
+/// Matches a time zone such as `Europe/Prague`.
 fn place(text: &str) -> Option<usize> {
     let part = |it: char| it.is_ascii_alphanumeric() || matches!(it, '/' | '_' | '-' | '+');
     let length = run(text, part);
@@ -90,12 +90,12 @@ fn place(text: &str) -> Option<usize> {
     (found && zone(name).is_ok()).then_some(length)
 }
 
-/// Whether more of a word may stand before, in a pattern or a template.
+/// Whether the preceding token is pattern or template syntax that could extend the word.
 fn is_open(before: &str) -> bool {
     before.ends_with(['*', ']', '}', '?', '+']) || before.starts_with('\\')
 }
 
-/// Whether more of a word may follow.
+/// Whether pattern or template syntax that could extend the word follows.
 fn is_opening(after: &str) -> bool {
     let any = |it: &str| after.starts_with(it);
     after.starts_with(['*', '[', '{', '?', '+', '\\']) || any(".*") || any(".+") || any("(?")

@@ -1,13 +1,13 @@
-//! The words that stay: what the program compares with, and what everybody calls so.
+//! Words that are never hashed: those that firebreak compares against, and common Kubernetes terms.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-/// Every word in the texts that readers and inventories compare with, gathered from the source by a
-/// test; sorted.
+/// Sorted words of all strings that readers and the inventory compare against. A test generates the
+/// list from the source.
 const COMPARED: &str = include_str!("vocabulary.txt");
 
-/// What every cluster has and nobody can be told by.
+/// Words that occur in most clusters and identify no one.
 const COMMON: &[&str] = &[
     "admission",
     "admissionreview",
@@ -100,8 +100,7 @@ const COMMON: &[&str] = &[
     "zone",
 ];
 
-/// The language that rules are written in, and what shells know without a file: none of these may
-/// come to stand where a name was.
+/// CEL and shell keywords. A name must never hash to one of these.
 const LANGUAGE: &[&str] = &[
     "as",
     "break",
@@ -138,7 +137,7 @@ const LANGUAGE: &[&str] = &[
     "yes",
 ];
 
-/// What is looked for within longer words.
+/// Words that are also searched for inside longer words.
 const WITHIN: &[&str] = &[
     "chaos",
     "exporter",
@@ -155,12 +154,12 @@ static KNOWN: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
     COMPARED.lines().chain(lists).collect()
 });
 
-/// Whether a word stays, in whatever case.
+/// Whether a word is preserved. Ignores case.
 pub(super) fn is_known(word: &str) -> bool {
     KNOWN.contains(word.to_ascii_lowercase().as_str())
 }
 
-/// A word around one that is looked for within words: what is before it, itself, and what is after.
+/// Splits a word at the first of `SUBSTRINGS` that it contains, into prefix, match and suffix.
 pub(super) fn known_within(word: &str) -> Option<(&str, &str, &str)> {
     let lower = word.to_ascii_lowercase();
     let found = WITHIN.iter().filter_map(|it| Some((lower.find(it)?, *it)));

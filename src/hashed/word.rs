@@ -1,27 +1,28 @@
-//! A word of a name, hashed: as long as it was, of the same kind of characters, and the word of no
-//! other. So nothing that was within a limit gets beyond it, a label stays a label, and two names are
-//! equal, or one begins with words of the other, exactly where they did before.
+//! Format-preserving, collision-free hashing of one word.
+//!
+//! The result has the same length and character classes as the input. Length limits therefore still
+//! hold, a valid label stays valid, and names are equal, or share leading words, exactly when they
+//! did before.
 
 use super::digest::Key;
 use super::vocabulary::{is_known, known_within};
 
-/// Which characters take each other's place, in their order.
+/// Alphabets within which characters are substituted. Their order affects the result.
 const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz";
 const LOWER: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789";
 const ALL: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const DIGITS: &[u8] = b"0123456789";
 
-/// Words up to this length take each other's place; that two longer ones get the same is out of the
-/// question.
+/// Words up to this length are permuted. For longer ones, the chance of a collision is negligible.
 const SHORT: usize = 20;
-/// How often the halves of a short word are mixed.
+/// Number of Feistel rounds for a short word.
 const ROUNDS: u8 = 10;
-/// More digits than this behind letters are no number.
+/// Maximum number of trailing digits that count as a numeric suffix.
 const NUMBER: usize = 8;
-/// The digits of an account of AWS, which are no number either.
+/// Length of an AWS account ID, which is hashed although it is a number.
 const ACCOUNT: usize = 12;
 
-/// What letters behind a number say: how much or how long it is.
+/// Suffixes that make a number a quantity or a duration.
 const UNITS: &[&str] = &[
     "b", "bps", "d", "e", "g", "gb", "gbit", "gbps", "gi", "gib", "h", "k", "kb", "kbit", "kbps",
     "ki", "kib", "m", "mb", "mbit", "mbps", "mi", "mib", "min", "ms", "n", "ns", "p", "pi", "s",
@@ -53,7 +54,7 @@ pub(super) fn hash(key: Key, word: &str) -> String {
     mixed(key, word)
 }
 
-/// A number says how many or which one; that of an account says whose.
+/// Preserves a count or an ordinal, but hashes an AWS account ID, which identifies its owner.
 fn number(key: Key, word: &str) -> String {
     if word.len() == ACCOUNT {
         return shuffled(key, word, DIGITS, |_| true);
@@ -65,7 +66,7 @@ fn is_number(word: &str) -> bool {
     word.bytes().all(|it| it.is_ascii_digit())
 }
 
-/// Whether a word is a number of something, such as `1h30m`, or of a time, such as `01T00`.
+/// Whether a word is a quantity, such as `1h30m`, or part of a timestamp, such as `01T00`.
 fn is_amount(word: &str) -> bool {
     let mut rest = word;
     while !rest.is_empty() {
@@ -81,7 +82,7 @@ fn is_amount(word: &str) -> bool {
     true
 }
 
-/// Letters keep their case. One alone says nothing.
+/// Hashes letters and preserves their case. A single letter reveals nothing and is left unchanged.
 fn of_letters(key: Key, word: &str) -> String {
     let lower = word.to_ascii_lowercase();
     if word.len() < 2 || is_known(&lower) {
@@ -100,7 +101,8 @@ fn of_letters(key: Key, word: &str) -> String {
     cased.collect()
 }
 
-/// Letters and digits in disorder: what a program drew. It begins as it did, and is as disordered.
+/// Hashes a mix of letters and digits, typically a generated name. The result is also such a mix,
+/// and starts with the same class of character.
 fn mixed(key: Key, word: &str) -> String {
     let upper = |it: &str| it.bytes().any(|it| it.is_ascii_uppercase());
     let first = |it: &str| it.starts_with(|it: char| it.is_ascii_alphabetic());
@@ -117,8 +119,8 @@ fn is_mixed(word: &str) -> bool {
     !ordered && !is_amount(word) && !is_known(word) && known_within(word).is_none()
 }
 
-/// The word that takes the place of another of which the same is true. What takes each other's place
-/// goes round in a circle, so that the search ends with the word itself at the latest.
+/// Maps a word to another one that also satisfies the predicate, by cycle walking. A permutation
+/// consists of cycles, so at worst the search ends at the word itself.
 fn shuffled(key: Key, word: &str, alphabet: &[u8], fits: impl Fn(&str) -> bool) -> String {
     let mut turn: u64 = 0;
     let mut now = word.to_owned();
@@ -135,8 +137,8 @@ fn shuffled(key: Key, word: &str, alphabet: &[u8], fits: impl Fn(&str) -> bool) 
     }
 }
 
-/// Of all words of these characters and this length, the one in whose place another is put: the
-/// halves of a word are mixed in turn, each by the other, which can be undone and so loses nothing.
+/// Permutes the words of this alphabet and length with a Feistel network: each half is mixed with
+/// the other in turn. This is reversible, so there are no collisions.
 fn placed(key: Key, word: &str, alphabet: &[u8]) -> String {
     let middle = word.len() / 2;
     let (left, right) = word.split_at_checked(middle).unwrap_or((word, ""));
@@ -148,7 +150,7 @@ fn placed(key: Key, word: &str, alphabet: &[u8]) -> String {
     left + &right
 }
 
-/// A word moved along all words of its length by `by`.
+/// Adds an offset to a word, treated as a fixed-width number in the base of the alphabet.
 fn moved(word: &str, alphabet: &[u8], by: u64) -> String {
     let base = u64::try_from(alphabet.len()).unwrap_or(1).max(1);
     let mut by = by;
@@ -163,7 +165,7 @@ fn moved(word: &str, alphabet: &[u8], by: u64) -> String {
     moved.iter().rev().collect()
 }
 
-/// A long word, drawn letter by letter.
+/// Derives the pseudonym of a long word one character at a time.
 fn drawn(key: Key, word: &str, alphabet: &[u8], turn: u64) -> String {
     let draw = |at: usize| {
         let at = u64::try_from(at).unwrap_or(u64::MAX).to_le_bytes();
@@ -175,7 +177,7 @@ fn drawn(key: Key, word: &str, alphabet: &[u8], turn: u64) -> String {
     (0..word.len()).map(draw).collect()
 }
 
-/// Writing that is not ours: letters that are.
+/// Replaces a non-ASCII word with ASCII letters.
 fn foreign(key: Key, word: &str) -> String {
     drawn(key, word, LETTERS, 0)
 }
@@ -217,7 +219,7 @@ mod tests {
         let hashes: BTreeSet<String> = words.iter().map(|it| hashed(it)).collect();
         assert_eq!(hashes, words);
         let changed = words.iter().filter(|it| hashed(it) != **it).count();
-        assert!(changed > 400, "only {changed}");
+        assert!(changed > 400, "only {changed} words changed");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Experiments that are live beside the one that is judged.
+//! Experiments that are live concurrently with the one being judged.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
@@ -7,33 +7,35 @@ use super::{GroupId, Inventory, Pod, PodId, Text};
 use crate::fault::{self, Action, Aim, Experiment, Namespaces, Selection, Spread};
 use crate::object::{Object, ObjectRef};
 
-/// An experiment that is live, or may become live, beside the one that is judged.
+/// An experiment that is live, or may become live, concurrently with the one being judged.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Active {
-    /// What it does.
+    /// The parsed experiment.
     pub experiment: Arc<Experiment>,
-    /// The pods it holds already, where the tool recorded them; otherwise it may still draw any of
+    /// Pods that it has already hit, if the tool recorded them. Otherwise it may still draw any of
     /// its candidates.
     pub records: Option<Vec<PodId>>,
-    /// When it began, where that is known.
+    /// Start time, if known.
     pub started: Option<jiff::Timestamp>,
-    /// The workflow of which it says that it is a step, or of which the schedule is one that makes it.
+    /// Name of the workflow that it declares itself a step of, or that its parent schedule is a
+    /// step of.
     pub workflow: Option<String>,
 }
 
-/// An experiment that is over, of which the chaos object is still there.
+/// A finished experiment whose chaos object still exists.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Past {
-    /// What it was. It has no records where pods that it hit are gone, and with them what they belonged to.
+    /// The experiment. It has no records if a pod that it hit is gone, because that pod's group is
+    /// then unknown.
     pub was: Active,
-    /// When it struck last.
+    /// Time of the last injection.
     pub struck: jiff::Timestamp,
-    /// The schedule or workflow of which it says that it was made.
+    /// The schedule or workflow that it declares as its parent.
     pub maker: Option<ObjectRef>,
     pub(super) reached: OnceLock<Vec<GroupId>>,
 }
 
-/// What was live, and what belongs together of it.
+/// Past experiments, and the workflows that schedules belong to.
 #[derive(Debug, Clone, Default)]
 pub(super) struct History {
     pub(super) past: Vec<Past>,
@@ -41,13 +43,13 @@ pub(super) struct History {
 }
 
 impl Inventory {
-    /// The experiments that are over, as far as their chaos objects are still there: the last one first.
+    /// Returns the finished experiments whose chaos objects still exist, most recent first.
     #[must_use]
     pub fn past(&self) -> &[Past] {
         &self.history.past
     }
 
-    /// The workflow of which a schedule says that it is a step, else what is given.
+    /// Returns the workflow that a schedule is a step of, or else the argument itself.
     #[must_use]
     pub fn outermost<'a>(&'a self, maker: &'a ObjectRef) -> &'a ObjectRef {
         self.history.steps.get(maker).unwrap_or(maker)
@@ -55,8 +57,8 @@ impl Inventory {
 }
 
 impl Past {
-    /// The databases and workloads that it could reach. Whoever asks first works them out, for all verdicts on the same
-    /// inventory.
+    /// Returns the databases and workloads that it could reach. The first call computes them, and
+    /// all verdicts on the same inventory share the result.
     #[must_use]
     pub fn reached(&self, work_out: impl FnOnce() -> Vec<GroupId>) -> &[GroupId] {
         self.reached.get_or_init(work_out)
@@ -64,7 +66,8 @@ impl Past {
 }
 
 impl Active {
-    /// Whether it is this object: by its name, and by when it was made where both say so.
+    /// Whether this experiment is the given object. Compares names, and creation times if both are
+    /// set.
     pub(super) fn is(&self, object: &Object) -> bool {
         let (own, other) = (&self.experiment.object, object.reference());
         let made = created(object);
@@ -76,7 +79,7 @@ impl Active {
             && own.name == other.name
     }
 
-    /// The pods that do not serve although they are ready, because it is hidden there.
+    /// Returns the pods under a pod-failure fault, which do not serve although they are Ready.
     pub(super) fn failing(&self) -> impl Iterator<Item = PodId> + '_ {
         let mut faults = self.experiment.faults.iter();
         let fails = faults.any(|fault| fault.action == Action::PodFailure);
@@ -84,8 +87,8 @@ impl Active {
         records.flatten().copied()
     }
 
-    /// The namespaces outside of which nobody feels it; `None` where that cannot be told. In those that are `shared`
-    /// some pod uses the network of its node.
+    /// Returns the namespaces that its effects are confined to, or `None` if unknown.
+    /// `host_network_namespaces` are those that contain a pod with `hostNetwork`.
     fn places<'a>(&'a self, pods: &'a [Pod], shared: &BTreeSet<Text>) -> Option<BTreeSet<&'a str>> {
         let places = self.aimed_at(pods)?;
         let leaves = match self.experiment.spread() {
@@ -96,7 +99,8 @@ impl Active {
         (!leaves).then_some(places)
     }
 
-    /// The namespaces outside of which it is aimed at no pod; `None` where its text does not tell.
+    /// Returns the namespaces of the pods that it targets, or `None` if its spec does not bound
+    /// them.
     fn aimed_at<'a>(&'a self, pods: &'a [Pod]) -> Option<BTreeSet<&'a str>> {
         if let Some(records) = &self.records {
             let held = records.iter().filter_map(|id| pods.get(id.0 as usize));
@@ -117,7 +121,7 @@ impl Active {
     }
 }
 
-/// The namespaces that a selection names, `None` where it may look into others.
+/// Returns the namespaces that a selection lists, or `None` if it may match others.
 fn named(selection: &Selection) -> Option<Vec<&str>> {
     let mut all = Vec::new();
     for query in &selection.queries {
@@ -134,7 +138,8 @@ fn named(selection: &Selection) -> Option<Vec<&str>> {
     Some(all)
 }
 
-/// What is live, and where: a verdict looks at those near its victims, and not at all there are.
+/// Active experiments, indexed by namespace so that a verdict only considers those that can reach
+/// its targets.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Actives {
     pub(super) all: Vec<Active>,
@@ -165,15 +170,15 @@ impl Actives {
         }
     }
 
-    /// Those that may reach one of these namespaces, in their order.
+    /// Returns the indexes of the experiments that may reach any of these namespaces.
     pub(super) fn near<'a>(&self, namespaces: impl Iterator<Item = &'a str>) -> BTreeSet<usize> {
         let here = namespaces.filter_map(|name| self.places.get(name));
         here.flatten().chain(&self.anywhere).copied().collect()
     }
 }
 
-/// The schedules that are steps of workflows, and of which. Anybody may label a schedule like one; the node that makes
-/// it is written by Chaos Mesh alone.
+/// Maps each Schedule that is a workflow step to its workflow. Any user can label a Schedule as a
+/// step, so this relies on the owning WorkflowNode, which only Chaos Mesh writes.
 pub(super) fn steps(objects: &[&Object], inventory: &Inventory) -> BTreeMap<ObjectRef, ObjectRef> {
     let of_kind = |kind: &'static str| {
         let all = objects.iter().copied();
@@ -195,7 +200,7 @@ pub(super) fn steps(objects: &[&Object], inventory: &Inventory) -> BTreeMap<Obje
     of_kind("Schedule").filter_map(step).collect()
 }
 
-/// When an object was made, as far as it says.
+/// Returns the `creationTimestamp` of an object, if set.
 pub(super) fn created(object: &Object) -> Option<jiff::Timestamp> {
     let created = object.root().get("metadata").get("creationTimestamp");
     created.text().ok().flatten()?.parse().ok()

@@ -1,12 +1,12 @@
-//! Which objects the audit judges in addition to live chaos.
+//! Selects the objects that the audit judges in addition to live chaos.
 
 use super::Inventory;
 use super::live::{hits_a_database, is_finished};
 use crate::fault::{self, Experiment};
 use crate::object::Object;
 
-/// Returns true if the audit judges an object that does not declare itself as chaos: it may still run, and there is
-/// evidence in it or a suspicion.
+/// Returns true if the audit judges an object that does not declare itself as chaos: it may still
+/// run, and there is evidence or a suspicion that it injects faults.
 pub(crate) fn is_audited(object: &Object, inventory: &Inventory) -> bool {
     let around = inventory.surroundings();
     let is_evidence =

@@ -1,4 +1,4 @@
-//! PodDisruptionBudgets: how many healthy pods they want left.
+//! PodDisruptionBudgets and the number of healthy pods that they require.
 
 use std::collections::BTreeMap;
 
@@ -18,30 +18,30 @@ pub struct Budget {
     pub namespace: String,
     /// Name.
     pub name: String,
-    /// The pods it covers, ascending.
+    /// Pods that it selects, in ascending order.
     pub pods: Vec<PodId>,
-    /// How many healthy pods it wants left.
+    /// Number of pods that must stay healthy.
     pub min_healthy: u32,
 }
 
-/// What a PodDisruptionBudget says.
+/// The fields of a PodDisruptionBudget that verdicts need.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Wish {
-    /// Whom it covers; nobody without a selector. One that cannot be read covers everything.
+    /// Pod selector. A missing selector matches no pods; an invalid one matches all.
     selector: Option<LabelSelector>,
     least: Option<Amount>,
     most_gone: Option<Amount>,
-    /// How many more it permits to go, as its controller last counted.
+    /// `status.disruptionsAllowed`, as last computed by the disruption controller.
     permitted: Option<u32>,
 }
 
-/// A number of pods.
+/// Value of `minAvailable` or `maxUnavailable`.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Amount {
     Pods(u32),
-    /// Of those there should be, rounded up as Kubernetes does.
+    /// Percentage of the expected pods, rounded up as in Kubernetes.
     Percent(u64),
-    /// What cannot be read.
+    /// A value that cannot be parsed.
     Untold,
 }
 
@@ -58,7 +58,7 @@ impl Wish {
         }
     }
 
-    /// How many of `expected` pods it wants healthy; all of them where it cannot be read.
+    /// Returns how many of `expected` pods must be healthy: all of them if the value is invalid.
     fn wanted(&self, expected: u32) -> u32 {
         match (self.least, self.most_gone) {
             (Some(amount), _) => amount.of(expected).unwrap_or(expected),
@@ -89,7 +89,8 @@ impl Amount {
     }
 }
 
-/// The budgets of a world over an inventory that has its pods and their health.
+/// Resolves all PodDisruptionBudgets against an inventory that already has its pods and their
+/// health.
 pub(super) fn budgets(world: &World<'_>, inventory: &Inventory) -> Vec<Budget> {
     let places = world.store.budgets.iter();
     let wishes = places.flat_map(|(place, names)| {
@@ -121,7 +122,7 @@ fn budget(
     })
 }
 
-/// How many pods the workloads of these pods should have together.
+/// Returns the total desired size of the workloads that own these pods.
 fn expected(world: &World<'_>, inventory: &Inventory, pods: &[PodId]) -> u32 {
     let mut bare: u32 = 0;
     let mut workloads = BTreeMap::<(&str, &Owner), usize>::new();

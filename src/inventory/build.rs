@@ -1,4 +1,4 @@
-//! Building an inventory: objects become facts, facts are sorted, counted in groups and indexed.
+//! Builds an inventory: sorts the facts of objects, assigns pods to groups and indexes them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -54,7 +54,8 @@ pub(super) fn inventory(world: &World<'_>, around: Arc<Surroundings>) -> Invento
     inventory
 }
 
-/// The pods, by namespace and name. A recorded pod stands before an assumed one of its name.
+/// Returns the pods, sorted by namespace and name. A recorded pod overrides an assumed pod with the
+/// same name.
 fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
     let recorded = |facts: &Arc<Facts>| Pod::recorded(facts, workload::owner(world, facts));
     let mut pods: Vec<Pod> = world.pods().map(recorded).collect();
@@ -67,8 +68,8 @@ fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
     pods
 }
 
-/// The nodes that pods say they run on, where no node is in the inventory itself; one that stands
-/// for all where pods are assumed and none says.
+/// Infers nodes from `spec.nodeName`, for an inventory without Node objects. Assumed pods without a
+/// node name get one placeholder that represents all nodes.
 fn implied(pods: &[Pod]) -> Vec<Node> {
     let placed = |pod: &&Pod| pod.assumed || !pod.node_name.is_empty();
     let names = pods.iter().filter(placed).map(|pod| pod.node_name.as_str());
@@ -76,7 +77,7 @@ fn implied(pods: &[Pod]) -> Vec<Node> {
     names.into_iter().map(Node::implied).collect()
 }
 
-/// Puts pods on their nodes, and those that may be anywhere on every node.
+/// Assigns pods to their nodes. An assumed pod that could run anywhere is assigned to every node.
 fn settle(pods: &mut [Pod], nodes: &mut [Node]) {
     let known = nodes.first().is_some_and(|node| node.known);
     for (id, pod) in (0..).zip(pods) {
@@ -94,7 +95,7 @@ fn settle(pods: &mut [Pod], nodes: &mut [Node]) {
     }
 }
 
-/// Every database and workload; each pod learns the one it is counted in.
+/// Builds all databases and workloads, and sets the group of each pod.
 fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
     let databases = database::groups(world, pods).into_iter();
     let mut groups: Vec<(Group, Vec<PodId>)> = databases
@@ -145,7 +146,8 @@ fn on_node_network(pods: &[Pod]) -> BTreeSet<Text> {
     pods.map(|pod| pod.namespace.clone()).collect()
 }
 
-/// The NetworkPolicies by namespace. One that cannot be read lets nothing through and blocks nothing.
+/// Returns the NetworkPolicies by namespace. A policy that cannot be parsed neither allows nor
+/// blocks traffic.
 fn network_policies(world: &World<'_>) -> BTreeMap<String, Vec<NetworkPolicy>> {
     let mut found = BTreeMap::<String, Vec<NetworkPolicy>>::new();
     for object in world.all(kinds::NETWORK_POLICY) {
@@ -181,7 +183,7 @@ fn databases(inventory: &Inventory) -> Databases<'_> {
     found
 }
 
-/// The pods behind a Service; none where it is another name for something else.
+/// Returns the pods behind a Service; none for an `ExternalName` Service.
 fn behind(address: &Address, inventory: &Inventory, databases: &Databases<'_>) -> Vec<PodId> {
     if !address.alias.is_empty() {
         return Vec::new();
@@ -197,8 +199,11 @@ fn behind(address: &Address, inventory: &Inventory, databases: &Databases<'_>) -
     inventory.select(&selection, View::Now).pods
 }
 
-/// Who may be behind a Service without a selector. Somebody else writes down where it leads: Patroni, or the operator of
-/// a database. These call it after the database, in its name or in a label, or after a label of the members.
+/// Returns the pods that may be behind a Service without a selector.
+///
+/// Patroni or a database operator manages the endpoints of such a Service. They put the database's
+/// name in the Service's name or in one of its labels, or name the Service after a label value of
+/// the members.
 fn may_be_behind(
     address: &Address,
     inventory: &Inventory,
@@ -208,7 +213,8 @@ fn may_be_behind(
         return Vec::new();
     };
     let name = address.name.as_str();
-    // Operators add an end of their own, such as `-primary`: of several databases the longest name is meant.
+    // Operators append a suffix such as `-primary`. If several databases match, the longest name
+    // wins.
     let ends = name.match_indices('-').map(|(at, _)| at);
     let mut ends = ends.chain([name.len()]).rev();
     let by_name = ends.find_map(|end| here.get(name.get(..end)?));
@@ -228,7 +234,8 @@ fn may_be_behind(
     pods
 }
 
-/// The members of a database that its Service may lead to: the writer where its labels say so, else any.
+/// Returns the members that a database's Service may route to: the primary if the Service's labels
+/// specify that, otherwise all members.
 fn served<'g>(address: &Address, group: &'g Group) -> &'g [PodId] {
     let mut labels = address.labels.iter();
     let for_writer = labels.any(|(key, value)| database::says_writer(key, value));

@@ -1,4 +1,4 @@
-//! What is kept of a cluster while it is watched.
+//! Cache of a watched cluster.
 
 use std::sync::Arc;
 
@@ -11,22 +11,22 @@ use super::{Inventory, Origin, build};
 use crate::fault::Surroundings;
 use crate::object::{Object, ObjectRef};
 
-/// What is kept of a cluster: objects come and go, and an inventory can be made at any time.
+/// Cache of a cluster. Objects are added and removed, and an inventory can be built at any time.
 ///
-/// Of pods and of what else there are many of, facts are kept, and what they have in common once; of
-/// the rest what its readers look at.
+/// Pods and other numerous kinds are stored as facts, with common parts interned. Other kinds are
+/// stored with the fields that their readers use.
 #[derive(Debug, Clone, Default)]
 pub struct Cluster {
     store: Box<Store>,
     around: Arc<Surroundings>,
     untold: Untold,
-    /// What it is made of, where that is to be written down.
+    /// Trimmed source objects, if recording is enabled.
     excerpts: Option<Excerpts>,
 }
 
 impl Cluster {
-    /// A cluster that keeps what it is made of as well, for inventories of which parts are recorded. It takes
-    /// as much memory more as a snapshot of the cluster has bytes.
+    /// Creates a cache that also retains trimmed source objects, so that parts of its inventories
+    /// can be recorded. The extra memory equals the size of a snapshot of the cluster.
     #[must_use]
     pub fn recording() -> Self {
         Self {
@@ -35,7 +35,7 @@ impl Cluster {
         }
     }
 
-    /// Keeps what a decision needs of an object, in place of what was kept under its name.
+    /// Stores the data that verdicts need from an object, replacing any entry with the same name.
     pub fn put(&mut self, object: Object) {
         if let Some(excerpts) = &mut self.excerpts {
             excerpts.put(&object);
@@ -45,11 +45,11 @@ impl Cluster {
             let whole = whole.unwrap_or_else(|| Arc::new(trimmed(&object)));
             Arc::make_mut(&mut self.around).put(whole);
         }
-        // It may be long, and is no longer wanted.
+        // The object may be large and is no longer needed.
         drop(object);
     }
 
-    /// Forgets an object.
+    /// Removes an object.
     pub fn remove(&mut self, reference: &ObjectRef) {
         if let Some(excerpts) = &mut self.excerpts {
             excerpts.remove(reference);
@@ -60,8 +60,7 @@ impl Cluster {
         }
     }
 
-    /// Takes a whole list of a kind at once: what `list` keeps of it stands in the place of what was
-    /// kept here, and the kind is known.
+    /// Replaces all objects of a kind with those in `list`, and marks the kind as listed.
     pub fn adopt(&mut self, group: &str, kind: &str, list: Self) {
         self.mark(group, kind, None);
         if let Some(excerpts) = &mut self.excerpts {
@@ -73,55 +72,56 @@ impl Cluster {
         }
     }
 
-    /// How many objects of a kind something is kept of.
+    /// Returns the number of cached objects of a kind.
     #[must_use]
     pub fn count(&self, group: &str, kind: &str) -> usize {
         let around = self.around.all((group, kind)).count();
         self.store.count((group, kind)).max(around)
     }
 
-    /// Says that the objects of a kind that is served cannot be known, and why; or, with `None`, that
-    /// they are known again.
+    /// Marks a served kind as not listable, with the reason, or as listable again with `None`.
     pub fn mark(&mut self, group: &str, kind: &str, unlisted: Option<String>) {
         self.untold.mark((group, kind), unlisted);
     }
 
-    /// Every object of a kind that is kept itself, by namespace and name. Of what there are many of,
-    /// such as pods, only facts are kept.
+    /// Returns the full objects of a kind, sorted by namespace and name. Numerous kinds, such as
+    /// pods, are stored only as facts.
     pub fn all(&self, group: &str, kind: &str) -> impl Iterator<Item = &Object> {
         self.store.all((group, kind)).map(Arc::as_ref)
     }
 
-    /// The same objects, to be kept elsewhere too.
+    /// Returns shared references to the full objects of a kind.
     pub fn shared(&self, group: &str, kind: &str) -> impl Iterator<Item = Arc<Object>> {
         self.store.all((group, kind)).cloned()
     }
 
-    /// Why the objects of a kind that is served cannot be known; `None` where they are.
+    /// Returns the reason if a served kind cannot be listed.
     #[must_use]
     pub fn unlisted(&self, group: &str, kind: &str) -> Option<&str> {
         self.untold.why((group, kind))
     }
 
-    /// Every object that is kept itself, by kind, namespace and name: all that may be chaos is among them.
+    /// Returns all full objects, sorted by kind, namespace and name. They include every object that
+    /// may be chaos.
     pub fn whole(&self) -> impl Iterator<Item = &Object> {
         self.store.whole().map(Arc::as_ref)
     }
 
-    /// The same objects, to be kept elsewhere too.
+    /// Returns shared references to all full objects.
     #[must_use]
     pub fn whole_shared(&self) -> Vec<Arc<Object>> {
         self.store.whole().cloned().collect()
     }
 
-    /// The cluster as it is now, with what is live in it.
+    /// Builds an inventory of the current state, including live experiments.
     #[must_use]
     pub fn inventory(&self) -> Inventory {
         self.seen_as(Origin::Recorded)
     }
 
-    /// The cluster as files tell it. Where they name no pod at all nobody has listed any: a chart was rendered, or
-    /// somebody writes by hand. Then it is as manifests describe it, for else nothing could be hit.
+    /// Builds an inventory of objects that were read from files. If there are no pods at all, the
+    /// files are a rendered chart or hand-written, not a listing. They are then treated as
+    /// manifests, because otherwise no fault could hit anything.
     #[must_use]
     pub fn told(&self) -> Inventory {
         if self.count("", "Pod") == 0 {
@@ -131,8 +131,8 @@ impl Cluster {
         }
     }
 
-    /// The cluster as manifests describe it: a workload of which no pod is known has those that it would
-    /// have, all healthy.
+    /// Builds an inventory that treats the objects as manifests: a workload without known pods gets
+    /// the pods it would have, all healthy.
     #[must_use]
     pub fn described(&self) -> Inventory {
         self.seen_as(Origin::Manifests)

@@ -1,4 +1,4 @@
-//! Which of a member's PVCs hold its data, as opposed to archives, dumps and other shared files.
+//! Distinguishes the PVCs that hold a member's data from archives, dumps and other shared files.
 
 use super::{Inventory, Pod};
 
@@ -7,7 +7,7 @@ const AUXILIARY: &[&str] = &[
     "archive", "backup", "config", "dump", "export", "import", "script", "snapshot", "tmp",
 ];
 
-/// How likely a PVC is to hold a member's data, in ascending order.
+/// Likelihood that a PVC holds a member's data, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likelihood {
     Auxiliary,

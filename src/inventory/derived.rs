@@ -1,5 +1,5 @@
-//! Inventories made from others: with more in them, with less, or known less well. What stays the same
-//! is shared.
+//! Derives inventories from others by adding, removing or invalidating data. Unchanged parts are
+//! shared.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -10,8 +10,8 @@ use crate::fault::NetworkPolicy;
 use crate::object::{Object, place};
 
 impl Inventory {
-    /// The same inventory where some kinds cannot be listed: why nothing can be bounded, and why no
-    /// budget is known.
+    /// Records the effects of kinds that cannot be listed: why no fault can be bounded, and why
+    /// PodDisruptionBudgets are unavailable.
     pub(super) fn with_untold(
         mut self,
         unbounded: Option<String>,
@@ -24,7 +24,7 @@ impl Inventory {
         self
     }
 
-    /// The same inventory, of which it is known what it is made of.
+    /// Attaches the trimmed objects that the inventory was built from.
     #[must_use]
     pub fn made_of(mut self, excerpts: Option<Arc<Excerpts>>) -> Self {
         self.excerpts = excerpts;
@@ -63,7 +63,7 @@ impl Inventory {
         found.map_or(&[], Vec::as_slice)
     }
 
-    /// The same inventory with these experiments live in it.
+    /// Replaces the active experiments.
     #[must_use]
     pub fn with_active(mut self, active: Vec<Active>) -> Self {
         let shared = &self.placed.on_node_network;
@@ -71,8 +71,9 @@ impl Inventory {
         self
     }
 
-    /// The same inventory with these experiments live in it as well, and these sentences about some that
-    /// cannot be read. It costs what is live, not what is there, and nothing where there are none.
+    /// Returns a copy with additional active experiments, and messages about others that cannot be
+    /// parsed. The cost depends on the number of active experiments, not on the cluster's size, and
+    /// is negligible if none are added.
     #[must_use]
     pub fn with_reserved(&self, more: Vec<Active>, unread: Vec<String>) -> Self {
         let mut inventory = self.clone();
@@ -85,8 +86,8 @@ impl Inventory {
         inventory.with_active(active)
     }
 
-    /// The same inventory with what is live in it. A pod under a pod-failure is not healthy,
-    /// whatever its readiness says.
+    /// Sets the live chaos. A pod under a pod-failure fault counts as unhealthy even if it is
+    /// Ready.
     #[must_use]
     pub fn with_live(mut self, live: Live) -> Self {
         let failed: Vec<PodId> = live.experiments.iter().flat_map(Active::failing).collect();
@@ -101,14 +102,14 @@ impl Inventory {
         self.with_active(live.experiments)
     }
 
-    /// The same inventory as an object of it finds it: without what it does itself, where it is live
-    /// already. Who is judged again is not to be counted beside itself.
+    /// Returns the inventory without the object's own experiment, if that is already live, so that
+    /// an object that is judged again is not counted twice.
     #[must_use]
     pub fn without(&self, object: &Object) -> Cow<'_, Self> {
         self.without_those(|active| active.is(object))
     }
 
-    /// The same inventory without some of what is live in it.
+    /// Returns the inventory without the active experiments that match the predicate.
     #[must_use]
     pub fn without_those(&self, left_out: impl Fn(&Active) -> bool) -> Cow<'_, Self> {
         if !self.active().iter().any(&left_out) {
@@ -125,7 +126,7 @@ impl Inventory {
         Cow::Owned(found.with_active(others))
     }
 
-    /// Counts these pods as unhealthy, whatever their readiness says: an active fault hides there.
+    /// Marks pods as unhealthy regardless of readiness, which does not reflect their active fault.
     pub fn mark_unhealthy(&mut self, pods: &[PodId]) {
         self.mark(pods, |_| false);
     }

@@ -1,4 +1,5 @@
-//! Workloads without pods: scaled to zero, or about to begin. Whoever waits for pods finds theirs.
+//! Workloads without pods: scaled to zero, or about to start. A fault that waits for pods will hit
+//! theirs once they exist.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use super::world::World;
 use super::{Group, GroupId, Inventory, Owner, Pod};
 use crate::fault::{PodQuery, Selection};
 
-/// The kinds that pods are counted in when there are any.
+/// Workload kinds that form a group when they have pods.
 const KINDS: [Kind; 6] = [
     kinds::DAEMON_SET,
     kinds::DEPLOYMENT,
@@ -22,16 +23,16 @@ const KINDS: [Kind; 6] = [
 /// A workload or a database without pods.
 #[derive(Debug, Clone, PartialEq)]
 pub struct EmptyWorkload {
-    /// What its pods would be counted in.
+    /// The group that its pods would belong to.
     pub group: Group,
-    /// The labels that its template gives to every pod; `None` where they are not known.
+    /// Labels of its pod template, or `None` if unknown.
     pub labels: Option<Labels>,
-    /// The annotations, as far as they are known.
+    /// Annotations of its pod template, if known.
     pub annotations: Labels,
 }
 
 impl EmptyWorkload {
-    /// What is known of its pods by the object that would make them, where that is there.
+    /// Takes the pod labels and annotations from the workload's template, if the workload exists.
     fn new(group: Group, workload: Option<&Workload>) -> Self {
         let template = workload.and_then(|it| it.template.as_ref());
         Self {
@@ -43,8 +44,8 @@ impl EmptyWorkload {
         }
     }
 
-    /// Whether its pods would be what a query asks for, by what its template says of them. Where that is not known
-    /// they are taken to say nothing.
+    /// Whether pods created from its template would match a query. Unknown labels and annotations
+    /// count as empty.
     fn fits(&self, query: &PodQuery) -> bool {
         let (unlabelled, group) = (Labels::default(), &self.group);
         let labels = self.labels.as_ref().unwrap_or(&unlabelled);
@@ -62,7 +63,7 @@ impl EmptyWorkload {
     }
 }
 
-/// What the pods of a workload would be counted in.
+/// Returns the group that a workload's pods would belong to.
 fn group(kind: Kind, workload: &Workload) -> Group {
     Group {
         kind: kind.name().into(),
@@ -74,7 +75,7 @@ fn group(kind: Kind, workload: &Workload) -> Group {
 }
 
 impl From<&Group> for Owner {
-    /// What pods that are counted in a workload say that controls them.
+    /// Returns the owner of the pods in a workload's group.
     fn from(group: &Group) -> Self {
         Self {
             api_group: group.api_group.clone(),
@@ -84,8 +85,8 @@ impl From<&Group> for Owner {
     }
 }
 
-/// The databases of a world without members: paused, or scaled to zero. An operator tells nobody beforehand which labels
-/// its pods will have; a template does.
+/// Returns the databases without members: paused, or scaled to zero. Their future pod labels are
+/// known only if there is a pod template; operators do not declare them in advance.
 pub(super) fn databases(world: &World<'_>, groups: &[Group]) -> Vec<(GroupId, EmptyWorkload)> {
     let all = (0..).map(GroupId).zip(groups);
     let empty = all.filter(|(_, it)| it.database.is_some() && it.members.is_empty());
@@ -96,7 +97,7 @@ pub(super) fn databases(world: &World<'_>, groups: &[Group]) -> Vec<(GroupId, Em
     empty.map(|(id, group)| (id, described(group))).collect()
 }
 
-/// The workloads of a world without pods; `groups` are those of its pods, as an inventory sorts them.
+/// Returns the workloads without pods. `groups` are the groups of `pods`, in inventory order.
 pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Vec<EmptyWorkload> {
     let databases = groups.iter().filter(|it| it.database.is_some());
     let members = databases.flat_map(|it| &it.members);
@@ -118,7 +119,7 @@ pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Ve
     };
     let mut found = Vec::new();
     for kind in KINDS {
-        // What stands between pods and their workload is none itself.
+        // An intermediate owner, such as a Deployment's ReplicaSet, is not a workload itself.
         let between = BETWEEN.contains(&kind.name());
         let all = world.workloads(kind);
         let all = all.filter(|it| !between || it.controller.is_none());
@@ -129,27 +130,28 @@ pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Ve
 }
 
 impl Inventory {
-    /// The workloads without pods. Databases without any are among [`Inventory::groups`].
+    /// Returns the workloads without pods. Databases without pods are in [`Inventory::groups`].
     #[must_use]
     pub fn empty_workloads(&self) -> &[EmptyWorkload] {
         &self.placed.empty
     }
 
-    /// The databases without members, as they will be when they go on.
+    /// Returns the databases without members, as they will be when they resume.
     #[must_use]
     pub fn paused_databases(&self) -> &[(GroupId, EmptyWorkload)] {
         &self.placed.paused
     }
 
-    /// Whether a selection could match pods of a database or workload that has none now: they would be where it
-    /// looks, and called as it says. Which labels they have then nobody can tell.
+    /// Whether a selection could match future pods of a database or workload that has none now.
+    /// Only namespaces and names are compared, because the future labels are unknown.
     #[must_use]
     pub fn could_match(&self, selection: &Selection, group: &Group) -> bool {
         let mut queries = selection.queries.iter();
         queries.any(|it| self.could_find(it, group))
     }
 
-    /// Whether a selection matches the pods of a workload as soon as it has any, as they are made now.
+    /// Whether a selection will match a workload's pods once it has any, given its current
+    /// template.
     #[must_use]
     pub fn would_match(&self, selection: &Selection, workload: &EmptyWorkload) -> bool {
         let mut queries = selection.queries.iter();
@@ -159,7 +161,7 @@ impl Inventory {
     fn could_find(&self, query: &PodQuery, group: &Group) -> bool {
         let names = query.names.as_ref();
         let named = |all: &Vec<String>| all.iter().any(|it| it.starts_with(group.name.as_str()));
-        // Who has no pods loses none by being scaled.
+        // A workload without pods loses none when it is scaled.
         let scaled = query.owner.as_ref().is_some_and(|it| it.scaled.is_some());
         !scaled && names.is_none_or(named) && self.is_among(&query.namespaces, &group.namespace)
     }

@@ -1,5 +1,5 @@
-//! What of an object an inventory is made of, as an object again: to be recorded, and read later with
-//! the same outcome. Whatever else stands in it, environments among it, is left out.
+//! Trims an object to the fields that an inventory uses, so that it can be recorded and read later
+//! with the same result. All other fields are dropped, including environment variables.
 
 use serde_json::{Map, Value};
 
@@ -12,10 +12,10 @@ use super::workload::OWN;
 use crate::fault::{self, Surroundings};
 use crate::object::Object;
 
-/// Paths of fields, `*` for every entry of a list.
+/// Field paths; `*` matches every entry of a list.
 type Paths = &'static [&'static str];
 
-/// What names every object.
+/// Fields that identify any object.
 const NAME: Paths = &[
     "apiVersion",
     "kind",
@@ -24,8 +24,8 @@ const NAME: Paths = &[
     "metadata/deletionTimestamp",
 ];
 
-/// What is read of the kinds of which facts are enough, but for what they say of pods, and for the
-/// whole Namespace that rules see.
+/// Fields to retain for kinds that are stored as facts. Pod template fields, and the Namespace
+/// object that rules see, are added separately.
 const READ: &[(Kind, Paths)] = &[
     (kinds::SERVICE, SERVICE),
     (kinds::BUDGET, BUDGET),
@@ -89,7 +89,7 @@ const WORKLOAD: Paths = &[
     "status/conditions/*/status",
 ];
 
-/// What is read of a pod, or of what pods are made of.
+/// Fields to retain for a pod or a pod template.
 const TEMPLATE: Paths = &[
     "metadata/labels",
     "metadata/annotations",
@@ -103,11 +103,12 @@ const TEMPLATE: Paths = &[
     "spec/containers",
 ];
 
-/// What an inventory is made of, of an object; `None` where that is nothing.
+/// Trims an object to the fields that an inventory uses. Returns `None` if it uses none.
 #[must_use]
 pub fn excerpt(object: &Object) -> Option<Object> {
     let in_facts = is_in_facts(object);
-    // Of what tells of backups facts are enough, and what it runs may hold credentials.
+    // Facts are enough for a workload that is evidence of backups, and its commands may contain
+    // credentials.
     let is_whole = if in_facts {
         fault::may_be_live(object)
     } else {
@@ -139,7 +140,7 @@ pub fn excerpt(object: &Object) -> Option<Object> {
     Object::new(kept).ok()
 }
 
-/// What is read of a pod, or of what pods are made of.
+/// Trims a pod or a pod template.
 fn template(pod: &Value) -> Value {
     let mut kept = keep(pod, TEMPLATE);
     let containers = kept.pointer_mut("/spec/containers");
@@ -150,7 +151,7 @@ fn template(pod: &Value) -> Value {
     kept
 }
 
-/// A value with these fields alone. What is not of the expected type stays as it is.
+/// Returns a value with only these fields. A value of an unexpected type is left unchanged.
 fn keep(value: &Value, paths: &[&str]) -> Value {
     if paths.contains(&"") {
         return value.clone();
@@ -189,7 +190,7 @@ fn is_empty(value: &Value) -> bool {
     }
 }
 
-/// Puts the fields of one object, and of the objects in it, beside those of another.
+/// Adds the fields of one object, and those of its nested objects, to another.
 fn merge(into: &mut Value, from: Value) {
     let (Value::Object(into), Value::Object(from)) = (into, from) else {
         return;

@@ -1,5 +1,5 @@
-//! What an inventory is made of, as objects again: kept beside it where reviews are recorded, so that a part
-//! of it can be written down later.
+//! Trimmed copies of an inventory's source objects. They are retained when reviews are recorded, so
+//! that a subset can be written out later.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,38 +14,39 @@ use crate::object::{Object, ObjectRef};
 /// API group and kind.
 type Kind = (String, String);
 
-/// By name. Shared, so that what did not change since the last inventory is kept once.
+/// Objects by name. Shared, so that data unchanged since the last inventory is stored once.
 type Names = Arc<BTreeMap<String, Excerpt>>;
 
-/// What there are many of in every namespace, beside what is kept as facts.
+/// Kinds that are numerous in every namespace, in addition to those stored as facts.
 const MANY: &[(&str, &str)] = &[
     ("networking.k8s.io", "NetworkPolicy"),
     ("rbac.authorization.k8s.io", "Role"),
     ("rbac.authorization.k8s.io", "RoleBinding"),
 ];
 
-/// An object as it is recorded.
+/// An object in its recorded form.
 #[derive(Debug, Clone)]
 struct Excerpt {
-    /// JSON, which takes a fraction of the memory of a value.
+    /// Serialized JSON, which takes a fraction of the memory of a `Value`.
     text: Arc<str>,
     matters_everywhere: bool,
 }
 
-/// Where an object is.
+/// Identity and scope of a trimmed object.
 #[derive(Debug, Clone, Copy)]
 pub struct Spot<'e> {
     /// API group and kind.
     pub kind: (&'e str, &'e str),
-    /// Namespace, empty where the kind has none.
+    /// Namespace; empty for a cluster-scoped kind.
     pub namespace: &'e str,
     /// Name.
     pub name: &'e str,
-    /// Whether it may matter to what happens in other namespaces, as live chaos, databases and backups may.
+    /// Whether it can affect verdicts in other namespaces, as live chaos, databases and backups
+    /// can.
     pub matters_everywhere: bool,
 }
 
-/// What an inventory is made of.
+/// Trimmed copies of the objects that an inventory was built from.
 #[derive(Debug, Clone, Default)]
 pub struct Excerpts {
     kinds: BTreeMap<Kind, BTreeMap<String, Names>>,
@@ -53,7 +54,7 @@ pub struct Excerpts {
 }
 
 impl Excerpts {
-    /// Every object that is `wanted`, by kind, namespace and name.
+    /// Returns the objects that match the filter, sorted by kind, namespace and name.
     #[must_use]
     pub fn objects(&self, wanted: impl Fn(Spot<'_>) -> bool) -> Vec<Value> {
         let mut found = Vec::new();
@@ -67,15 +68,15 @@ impl Excerpts {
                         matters_everywhere: excerpt.matters_everywhere,
                     })
                 });
-                // It was written from a value.
+                // The JSON was serialized from a `Value`, so it always parses.
                 found.extend(wanted.filter_map(|(_, it)| serde_json::from_str(&it.text).ok()));
             }
         }
         found
     }
 
-    /// API group and kind of what chaos objects refer to and was listed: what is not among the objects is
-    /// not there.
+    /// Returns the API group and kind of each listed kind that chaos objects refer to. For these
+    /// kinds, an object that is absent does not exist.
     pub fn listed(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let known = |(group, kind): &(&str, &str)| {
             let kind = ((*group).to_owned(), (*kind).to_owned());
@@ -84,13 +85,13 @@ impl Excerpts {
         Surroundings::kinds().filter(known)
     }
 
-    /// The kinds whose objects cannot be known, and why.
+    /// Returns the kinds that cannot be listed, with the reasons.
     #[must_use]
     pub fn unlisted(&self) -> &BTreeMap<(String, String), String> {
         &self.unlisted
     }
 
-    /// The same, where these kinds cannot be known.
+    /// Returns a copy in which these kinds are marked as not listable.
     pub(super) fn with_unlisted(&self, unlisted: &BTreeMap<Kind, String>) -> Self {
         Self {
             unlisted: unlisted.clone(),
@@ -110,13 +111,13 @@ impl Excerpts {
             name,
             ..
         } = object.reference().clone();
-        let excerpt = Excerpt {
+        let entry = Excerpt {
             text: kept.value().to_string().into(),
             matters_everywhere: matters_everywhere(object),
         };
         let places = self.kinds.entry((group, kind)).or_default();
         let names = places.entry(namespace).or_default();
-        Arc::make_mut(names).insert(name, excerpt);
+        Arc::make_mut(names).insert(name, entry);
     }
 
     pub(super) fn remove(&mut self, reference: &ObjectRef) {
@@ -127,7 +128,7 @@ impl Excerpts {
         }
     }
 
-    /// Takes what `list` has of a kind in place of what is here.
+    /// Replaces all objects of a kind with those in `list`.
     pub(super) fn adopt(&mut self, (group, kind): (&str, &str), mut list: Self) {
         let kind = (group.to_owned(), kind.to_owned());
         let listed = list.kinds.remove(&kind).unwrap_or_default();
@@ -135,8 +136,8 @@ impl Excerpts {
     }
 }
 
-/// Whether an object may matter to what happens in other namespaces than its own. Pods, what makes them,
-/// and what is said of them by selectors does not, unless it is chaos.
+/// Whether an object can affect verdicts outside its own namespace. Pods, workloads and objects
+/// that select pods cannot, unless they are chaos.
 fn matters_everywhere(object: &Object) -> bool {
     let many = MANY.iter().any(|(group, kind)| object.is(group, kind));
     !(many || is_in_facts(object)) || fault::may_be_live(object)

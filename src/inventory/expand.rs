@@ -1,4 +1,4 @@
-//! Manifests are the world: controllers expanded to the pods they would have.
+//! Expands controllers to the pods they would have, for a world that consists of manifests.
 
 use std::collections::BTreeSet;
 
@@ -11,13 +11,13 @@ use super::workload::Workload;
 use super::world::World;
 use super::{Node, Owner, Pod, database};
 
-/// No controller is expanded to more pods than this. What it asks for beyond stays its size.
+/// Maximum number of pods that a controller is expanded to. Its size is still the requested count.
 pub(super) const MOST: u32 = 1000;
 
-/// Names the pods of one controller, as their number and their places.
+/// Returns the name and node of each pod of a controller.
 type Naming = fn(&Workload, &[Node]) -> Vec<Place>;
 
-/// The controllers that are expanded, and how their pods are named.
+/// Controllers that are expanded, and how their pods are named.
 const CONTROLLERS: &[(Kind, Naming)] = &[
     (kinds::DEPLOYMENT, scattered),
     (kinds::REPLICA_SET, scattered),
@@ -28,7 +28,7 @@ const CONTROLLERS: &[(Kind, Naming)] = &[
     (kinds::JOB, parallel),
 ];
 
-/// The pods that the controllers of a world would have, where none of theirs is recorded.
+/// Returns the pods that the controllers would have, for each controller without recorded pods.
 pub(super) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<Pod> {
     let owners = recorded
         .iter()
@@ -47,7 +47,7 @@ pub(super) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<P
     assumed.filter(missing).collect()
 }
 
-/// Where one pod of a controller would be.
+/// Name and node of an assumed pod.
 struct Place {
     name: String,
     node: Option<String>,
@@ -77,7 +77,7 @@ fn expanded(kind: Kind, workload: &Workload, places: Vec<Place>) -> Vec<Pod> {
     places.into_iter().map(pod).collect()
 }
 
-/// The labels that the controller of StatefulSets puts on their pods.
+/// Adds the labels that the StatefulSet controller sets on its pods.
 pub(super) fn labelled(pod: Pod) -> Pod {
     let stateful = pod
         .owner
@@ -92,7 +92,7 @@ pub(super) fn labelled(pod: Pod) -> Pod {
     }
 }
 
-/// `<name>-0`, `<name>-1`, and so on.
+/// Names pods `<name>-0`, `<name>-1`, and so on.
 fn ordinals(workload: &Workload, _: &[Node]) -> Vec<Place> {
     let name = &workload.name;
     let ordinal = |index: u32| workload.first.saturating_add(index);
@@ -100,7 +100,7 @@ fn ordinals(workload: &Workload, _: &[Node]) -> Vec<Place> {
     (0..replicas(workload)).map(place).collect()
 }
 
-/// Names that look like those Kubernetes draws, but are always the same.
+/// Names pods with suffixes that look like those Kubernetes generates, but are deterministic.
 fn scattered(workload: &Workload, _: &[Node]) -> Vec<Place> {
     let name = &workload.name;
     let place = |index| Place::somewhere(format!("{name}-{}", suffix(name, index)));
@@ -117,7 +117,7 @@ fn parallel(workload: &Workload, _: &[Node]) -> Vec<Place> {
     (0..pods.min(MOST)).map(place).collect()
 }
 
-/// One on every node; one somewhere when no node is known.
+/// Puts one pod on every node, or a single unscheduled pod if no node is known.
 fn everywhere(workload: &Workload, nodes: &[Node]) -> Vec<Place> {
     let name = &workload.name;
     if nodes.is_empty() {
@@ -134,10 +134,10 @@ fn replicas(workload: &Workload) -> u32 {
     workload.replicas.unwrap_or(1).min(MOST)
 }
 
-/// Five letters for the pod with this index: distinct for each, the same every time.
+/// Returns a deterministic five-character suffix that is distinct for each index.
 pub(super) fn suffix(name: &str, index: u32) -> String {
     const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
-    // One step of a generator with full period over the 27^5 suffixes, from a start of its own.
+    // One step of a full-period generator over the 27^5 suffixes, seeded by the name.
     const PERIOD: u64 = 14_348_907;
     const STRIDE: u64 = 6_700_417;
     let start = name

@@ -1,4 +1,4 @@
-//! What pods are counted in: a database, else a workload.
+//! Groups of pods: a pod belongs to a database, or else to a workload.
 
 use std::fmt;
 use std::time::Duration;
@@ -19,84 +19,88 @@ pub struct Group {
     pub namespace: Text,
     /// Name.
     pub name: Text,
-    /// The part of the resource it is, such as a replica set, where the resource stands for
-    /// several databases that fail each on its own; else empty.
+    /// Part of the resource, such as a replica set, if the resource comprises several databases
+    /// that fail independently. Otherwise empty.
     pub unit: Text,
-    /// How many members it should have.
+    /// Desired number of members.
     pub size: u32,
-    /// The pods that count, in order of name. Finished pods do not.
+    /// Member pods, sorted by name. Finished pods are excluded.
     pub members: Vec<PodId>,
-    /// What else is known when it is a database.
+    /// Database state, if the group is a database.
     pub database: Option<Box<Database>>,
 }
 
-/// What is known of a database beside its pods.
+/// State of a database, other than its pods.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Database {
     /// Engine, such as `mysql`.
     pub engine: String,
-    /// Why it was taken for a database, a phrase.
+    /// Phrase that explains why it was recognized as a database.
     pub recognised_by: String,
-    /// Why its operator may mean something else by its words than we know, a phrase.
+    /// Phrase that explains why firebreak may be misinterpreting the operator's fields.
     pub doubt: Option<String>,
-    /// Who may be writing.
+    /// Members that may be the primary.
     pub writer: Writer,
-    /// Members that could take over from the writer when healthy.
+    /// Members that could take over from the primary when they are healthy.
     pub standbys: Vec<PodId>,
-    /// How many members must stay for it to serve.
+    /// Number of members that it needs to serve.
     pub quorum: Quorum,
-    /// Whether it is healthy by its own word; the reason when it is not.
+    /// The reason, if the database reports itself as unhealthy.
     pub unhealthy: Option<String>,
-    /// What keeps it busy (a backup, a restore, an upgrade), when something does.
+    /// The operation in progress, if any: a backup, a restore or an upgrade.
     pub busy: Option<String>,
-    /// Whether all that keeps it busy is to bring back members that are missing.
+    /// Whether it is busy only with recovering missing members.
     pub mending: bool,
     /// Whether it is paused, hibernated or suspended.
     pub paused: bool,
-    /// Replication lag, where something tells it.
+    /// Replication lag, if reported.
     pub lag: Option<Duration>,
     /// The newest finished backup.
     pub backup: Backup,
-    /// When its backups were last restored and that succeeded, where anything tells: in place, or into a new
-    /// database, and then when that one was made. A backup that succeeded is no tested restore.
+    /// Time of the last successful restore of its backups, if known: in place, or into a new
+    /// database, in which case this is that database's creation time. A successful backup is not a
+    /// tested restore.
     pub restored: Option<Timestamp>,
-    /// Whether it can be restored to a point in time.
+    /// Whether point-in-time recovery is possible.
     pub point_in_time: Option<bool>,
-    /// The CronJob that makes its backups, by namespace and name, where one does: it can be made to run at once.
+    /// Namespace and name of the CronJob that takes its backups, if any. It can be triggered on
+    /// demand.
     pub backed_up_by: Option<(String, String)>,
-    /// The schedules of its own backups, five-field cron, with the zone where one is named. One
-    /// that five fields cannot say stays as it is written.
+    /// Its own backup schedules as five-field cron expressions, each with its time zone if
+    /// specified. A schedule that five fields cannot express is stored verbatim.
     pub backup_schedules: Vec<(String, Option<String>)>,
 }
 
-/// Who may be writing to a database.
+/// The members of a database that may be the primary.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Writer {
-    /// These members (more than one during a switchover).
+    /// These members are primaries (more than one during a switchover).
     Known(Vec<PodId>),
-    /// Any member. Where a majority must stay, that decides in the writer's place.
+    /// Any member may accept writes. If a majority is required, the quorum applies instead of a
+    /// primary.
     Any {
-        /// Where the proxy most likely sends writes.
+        /// The member that the proxy most likely sends writes to.
         probable: Option<PodId>,
     },
-    /// One member, and nothing tells which. Every member is guarded as the primary.
+    /// There is one primary, but it is unknown. Every member is protected as if it were the
+    /// primary.
     Untold {
-        /// The most likely writer.
+        /// The most likely primary.
         probable: Option<PodId>,
     },
 }
 
-/// How many members must stay for a database to serve.
+/// Number of members that a database needs to serve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Quorum {
     /// More than half of this many votes.
     Majority(u32),
-    /// At least this many members, whichever they are: data is spread over them in copies, or not
-    /// all of them hold it.
+    /// At least this many members, no matter which: data is replicated across them, or not all of
+    /// them hold it.
     AtLeast(u32),
-    /// At least this many healthy members, with one more when the writer is lost.
+    /// At least this many healthy members, plus one if the primary is lost.
     Standbys(u32),
-    /// No such rule.
+    /// No quorum requirement.
     None,
 }
 
@@ -111,7 +115,7 @@ impl fmt::Display for Group {
 }
 
 impl Group {
-    /// What tells its resource from others: API group, kind, namespace and name.
+    /// Returns the identity of its resource: API group, kind, namespace and name.
     #[must_use]
     pub fn resource(&self) -> [&str; 4] {
         [&self.api_group, &self.kind, &self.namespace, &self.name]
@@ -119,7 +123,7 @@ impl Group {
 }
 
 impl Quorum {
-    /// The fewest healthy members with which the database still serves.
+    /// Returns the minimum number of healthy members with which the database still serves.
     #[must_use]
     pub fn needs(self) -> u32 {
         match self {
@@ -131,13 +135,13 @@ impl Quorum {
     }
 }
 
-/// What is known of a database's newest backup.
+/// State of a database's newest backup.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Backup {
-    /// It finished at this instant.
+    /// It finished at this time.
     At(Timestamp),
-    /// There is none.
+    /// The database has no backup.
     Never,
-    /// It cannot be told; a phrase says why.
+    /// It cannot be determined; the phrase gives the reason.
     Unknown(String),
 }

@@ -1,7 +1,8 @@
-//! Indexes, so that a selector costs what it matches and not what exists.
+//! Pod indexes, which make the cost of a selector proportional to its matches instead of the
+//! cluster's size.
 //!
-//! Pods are stored by namespace and name. The pods of a namespace are therefore one range, and of
-//! the pods with one label, those of a namespace are one slice.
+//! Pods are sorted by namespace and name. The pods of a namespace are therefore one ID range, and
+//! one slice of the list of pods with a given label.
 
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
@@ -10,7 +11,7 @@ use super::words::Text;
 use super::{Pod, PodId};
 use crate::selector::Requirement;
 
-/// Where the pods of a namespace begin and end.
+/// ID range of the pods of a namespace.
 pub(super) type Span = Range<u32>;
 
 /// Pods by namespace and by label.
@@ -37,12 +38,12 @@ impl Index {
         index
     }
 
-    /// The pods of a namespace.
+    /// Returns the ID range of a namespace's pods.
     pub(super) fn span(&self, namespace: &str) -> Span {
         self.spans.get(namespace).cloned().unwrap_or(0..0)
     }
 
-    /// The pods of `span` that have one of the values a requirement lists, a slice a value.
+    /// Returns the pods in `span` that have one of a requirement's values, one slice per value.
     pub(super) fn listed<'i>(
         &'i self,
         requirement: &'i Requirement,
@@ -54,7 +55,7 @@ impl Index {
         found.map(move |pods| within(pods, span))
     }
 
-    /// The pods of `span` with a label of this value, whatever its key, a slice a key.
+    /// Returns the pods in `span` that have this label value under any key, one slice per key.
     pub(super) fn valued<'i>(
         &'i self,
         value: &'i str,
@@ -71,7 +72,7 @@ fn distinct(values: &[String]) -> impl Iterator<Item = &String> + Clone {
     values.iter().enumerate().filter(first).map(|it| it.1)
 }
 
-/// The part of an ascending list that lies in `span`.
+/// Returns the part of a sorted list that is within `span`.
 pub(super) fn within<'i>(pods: &'i [PodId], span: &Span) -> &'i [PodId] {
     let start = pods.partition_point(|pod| pod.0 < span.start);
     let end = pods.partition_point(|pod| pod.0 < span.end);

@@ -26,7 +26,7 @@ pub(super) fn chaos_cron_jobs(world: &World<'_>) -> BTreeSet<(String, String)> {
 }
 
 impl Inventory {
-    /// Whether there is a Job of this name.
+    /// Whether a Job with this name exists.
     #[must_use]
     pub fn has_job(&self, namespace: &str, name: &str) -> bool {
         let jobs = self.placed.jobs.get(namespace);

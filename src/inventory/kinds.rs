@@ -1,10 +1,10 @@
-//! Every kind that an inventory is made of, what it is for, and what follows where it cannot be
+//! The kinds that an inventory is built from, why each is watched, and the effect if it cannot be
 //! listed.
 //!
-//! A [`Kind`] is made here alone. So whatever is looked up is in the table, and whatever is in the
-//! table is watched.
+//! Only this module can construct a [`Kind`]. Every kind that is looked up is therefore in the
+//! table, and every kind in the table is watched.
 
-/// API group and kind of objects that an inventory is made of.
+/// API group and kind of objects that an inventory is built from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Kind {
     group: &'static str,
@@ -24,7 +24,7 @@ impl Kind {
         self.name
     }
 
-    /// API group and kind.
+    /// Returns the API group and kind.
     pub(super) const fn pair(self) -> (&'static str, &'static str) {
         (self.group, self.name)
     }
@@ -36,42 +36,42 @@ impl PartialEq<Kind> for (&str, &str) {
     }
 }
 
-/// What follows where the objects of a kind cannot be listed.
+/// Effect on verdicts when a kind cannot be listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Unlisted {
-    /// Nothing can be bounded.
+    /// No fault can be bounded.
     Unbounded,
-    /// No budget can be respected.
+    /// PodDisruptionBudgets cannot be checked.
     Budgets,
-    /// Of a database that they may be about, the backups and what goes on are not known.
+    /// Backups and operations in progress are unknown for every database that the kind may concern.
     Records,
-    /// An account may have any right.
+    /// Any ServiceAccount may have any RBAC permission.
     Rights,
-    /// Nothing: a cluster's own pods tell all of it.
+    /// No effect: the cluster's pods provide the same information.
     Nothing,
 }
 
-/// A kind, and why it is watched.
+/// A watched kind, its purpose, and the effect if it cannot be listed.
 pub(super) struct Row {
     pub(super) kind: Kind,
     pub(super) why: &'static str,
     pub(super) unlisted: Unlisted,
 }
 
-/// What follows where the objects of a kind cannot be listed. Of what is not in the table nothing is
-/// known but that it is watched, for it may be chaos.
+/// Returns the effect when a kind cannot be listed. A kind that is not in the table is watched
+/// because it may be chaos, so no fault can be bounded without it.
 pub(super) fn unlisted(kind: (&str, &str)) -> Unlisted {
     let mut rows = ROWS.iter();
     let row = rows.find(|row| kind == row.kind);
     row.map_or(Unlisted::Unbounded, |row| row.unlisted)
 }
 
-/// One row and one constant for each kind, sorted by group and kind.
+/// Declares a table row and a constant for each kind. Entries are sorted by group and kind.
 macro_rules! kinds {
     ($($constant:ident = ($group:literal, $name:literal), $unlisted:ident, $why:literal;)+) => {
         $(pub(super) const $constant: Kind = Kind::new($group, $name);)+
 
-        /// The table.
+        /// All kinds that an inventory is built from.
         pub(super) const ROWS: &[Row] = &[
             $(Row { kind: $constant, unlisted: Unlisted::$unlisted, why: $why }),+
         ];
@@ -79,60 +79,60 @@ macro_rules! kinds {
 }
 
 kinds! {
-    NAMESPACE = ("", "Namespace"), Unbounded, "its labels decide which policies protect what is in it";
-    NODE = ("", "Node"), Unbounded, "faults take nodes with the pods on them";
-    POD = ("", "Pod"), Unbounded, "it is what faults hit";
-    REPLICATION_CONTROLLER = ("", "ReplicationController"), Unbounded, "pods are counted in their workload";
-    SERVICE = ("", "Service"), Unbounded, "an address leads to the pods behind it";
-    POSTGRESQL_CONFIGURATION = ("acid.zalan.do", "OperatorConfiguration"), Unbounded, "it names the labels of members";
-    POSTGRESQL = ("acid.zalan.do", "postgresql"), Unbounded, "it is a database";
-    DAEMON_SET = ("apps", "DaemonSet"), Unbounded, "pods are counted in their workload";
-    DEPLOYMENT = ("apps", "Deployment"), Unbounded, "pods are counted in their workload";
-    REPLICA_SET = ("apps", "ReplicaSet"), Unbounded, "pods are counted in their workload";
-    STATEFUL_SET = ("apps", "StatefulSet"), Unbounded, "pods are counted in their workload";
-    ROLLOUT = ("argoproj.io", "Rollout"), Unbounded, "pods are counted in their workload";
-    OBJECT_STORE = ("barmancloud.cnpg.io", "ObjectStore"), Records, "it tells when a database was backed up";
-    CRON_JOB = ("batch", "CronJob"), Records, "it tells when a database was backed up";
-    JOB = ("batch", "Job"), Unbounded, "pods are counted in their workload";
-    BACKUP_DEFAULTS = ("firebreak.dev", "BackupDefaults"), Nothing, "it says which backups databases are given";
-    POLICY = ("firebreak.dev", "BlastRadiusPolicy"), Unbounded, "it says what is permitted";
-    EXEMPTION = ("firebreak.dev", "Exemption"), Nothing, "it permits what a policy does not";
-    MARIADB_BACKUP = ("k8s.mariadb.com", "Backup"), Records, "it tells when a database was backed up";
-    MARIADB = ("k8s.mariadb.com", "MariaDB"), Unbounded, "it is a database";
-    MAX_SCALE = ("k8s.mariadb.com", "MaxScale"), Unbounded, "it tells which member is written to";
-    MARIADB_PHYSICAL_BACKUP = ("k8s.mariadb.com", "PhysicalBackup"), Records, "it tells when a database was backed up";
-    MARIADB_RECOVERY = ("k8s.mariadb.com", "PointInTimeRecovery"), Nothing, "a database may be given its logs";
-    MARIADB_RESTORE = ("k8s.mariadb.com", "Restore"), Records, "backups before it are of other data";
-    INNODB_CLUSTER = ("mysql.oracle.com", "InnoDBCluster"), Unbounded, "it is a database";
-    MYSQL_BACKUP = ("mysql.oracle.com", "MySQLBackup"), Records, "it tells when a database was backed up";
-    NETWORK_POLICY = ("networking.k8s.io", "NetworkPolicy"), Unbounded, "it tells what another one cuts off";
-    PERCONA_PG_BACKUP = ("pgv2.percona.com", "PerconaPGBackup"), Records, "it tells when a database was backed up";
-    PERCONA_PG = ("pgv2.percona.com", "PerconaPGCluster"), Unbounded, "it is a database";
-    PERCONA_PG_RESTORE = ("pgv2.percona.com", "PerconaPGRestore"), Records, "backups before it are of other data";
-    PERCONA_PG_UPGRADE = ("pgv2.percona.com", "PerconaPGUpgrade"), Records, "it tells what goes on in a database";
-    BUDGET = ("policy", "PodDisruptionBudget"), Budgets, "it wants pods left";
-    POSTGRES_CLUSTER = ("postgres-operator.crunchydata.com", "PostgresCluster"), Unbounded, "it is a database";
-    CNPG_BACKUP = ("postgresql.cnpg.io", "Backup"), Records, "it tells when a database was backed up";
-    CNPG = ("postgresql.cnpg.io", "Cluster"), Unbounded, "it is a database";
-    FAILOVER_QUORUM = ("postgresql.cnpg.io", "FailoverQuorum"), Unbounded, "it tells how many standbys a promotion needs";
-    POOLER = ("postgresql.cnpg.io", "Pooler"), Nothing, "it tells the pods that manifests would have";
-    CNPG_SCHEDULE = ("postgresql.cnpg.io", "ScheduledBackup"), Records, "it tells when a database is backed up";
-    PS = ("ps.percona.com", "PerconaServerMySQL"), Unbounded, "it is a database";
-    PS_BACKUP = ("ps.percona.com", "PerconaServerMySQLBackup"), Records, "it tells when a database was backed up";
-    PS_CLUSTER_SET = ("ps.percona.com", "PerconaServerMySQLClusterSet"), Records, "it tells what goes on in a database";
-    PS_RESTORE = ("ps.percona.com", "PerconaServerMySQLRestore"), Records, "backups before it are of other data";
-    PSMDB = ("psmdb.percona.com", "PerconaServerMongoDB"), Unbounded, "it is a database";
-    PSMDB_BACKUP = ("psmdb.percona.com", "PerconaServerMongoDBBackup"), Records, "it tells when a database was backed up";
-    PSMDB_RESTORE = ("psmdb.percona.com", "PerconaServerMongoDBRestore"), Records, "backups before it are of other data";
-    PXC = ("pxc.percona.com", "PerconaXtraDBCluster"), Unbounded, "it is a database";
-    PXC_BACKUP = ("pxc.percona.com", "PerconaXtraDBClusterBackup"), Records, "it tells when a database was backed up";
-    PXC_RESTORE = ("pxc.percona.com", "PerconaXtraDBClusterRestore"), Records, "backups before it are of other data";
-    CLUSTER_ROLE = ("rbac.authorization.k8s.io", "ClusterRole"), Rights, "it tells what a program may do";
-    CLUSTER_ROLE_BINDING = ("rbac.authorization.k8s.io", "ClusterRoleBinding"), Rights, "it tells what a program may do";
-    ROLE = ("rbac.authorization.k8s.io", "Role"), Rights, "it tells what a program may do";
-    ROLE_BINDING = ("rbac.authorization.k8s.io", "RoleBinding"), Rights, "it tells what a program may do";
-    VOLUME_SNAPSHOT = ("snapshot.storage.k8s.io", "VolumeSnapshot"), Records, "it tells when a database was backed up";
-    PERCONA_PG_OWN = ("upstream.pgv2.percona.com", "PostgresCluster"), Unbounded, "it tells whose members pods are";
-    VELERO_BACKUP = ("velero.io", "Backup"), Records, "it tells when a database was backed up";
-    VELERO_RESTORE = ("velero.io", "Restore"), Records, "backups before it are of other data";
+    NAMESPACE = ("", "Namespace"), Unbounded, "its labels determine which policies protect its contents";
+    NODE = ("", "Node"), Unbounded, "node faults affect the pods on the node";
+    POD = ("", "Pod"), Unbounded, "faults target pods";
+    REPLICATION_CONTROLLER = ("", "ReplicationController"), Unbounded, "groups pods by workload";
+    SERVICE = ("", "Service"), Unbounded, "resolves addresses to pods";
+    POSTGRESQL_CONFIGURATION = ("acid.zalan.do", "OperatorConfiguration"), Unbounded, "configures the labels of database members";
+    POSTGRESQL = ("acid.zalan.do", "postgresql"), Unbounded, "defines a database";
+    DAEMON_SET = ("apps", "DaemonSet"), Unbounded, "groups pods by workload";
+    DEPLOYMENT = ("apps", "Deployment"), Unbounded, "groups pods by workload";
+    REPLICA_SET = ("apps", "ReplicaSet"), Unbounded, "groups pods by workload";
+    STATEFUL_SET = ("apps", "StatefulSet"), Unbounded, "groups pods by workload";
+    ROLLOUT = ("argoproj.io", "Rollout"), Unbounded, "groups pods by workload";
+    OBJECT_STORE = ("barmancloud.cnpg.io", "ObjectStore"), Records, "shows when a database was backed up";
+    CRON_JOB = ("batch", "CronJob"), Records, "shows when a database was backed up";
+    JOB = ("batch", "Job"), Unbounded, "groups pods by workload";
+    BACKUP_DEFAULTS = ("firebreak.dev", "BackupDefaults"), Nothing, "specifies the default backups of databases";
+    POLICY = ("firebreak.dev", "BlastRadiusPolicy"), Unbounded, "defines limits and rules";
+    EXEMPTION = ("firebreak.dev", "Exemption"), Nothing, "allows exceptions to a policy";
+    MARIADB_BACKUP = ("k8s.mariadb.com", "Backup"), Records, "shows when a database was backed up";
+    MARIADB = ("k8s.mariadb.com", "MariaDB"), Unbounded, "defines a database";
+    MAX_SCALE = ("k8s.mariadb.com", "MaxScale"), Unbounded, "identifies the primary";
+    MARIADB_PHYSICAL_BACKUP = ("k8s.mariadb.com", "PhysicalBackup"), Records, "shows when a database was backed up";
+    MARIADB_RECOVERY = ("k8s.mariadb.com", "PointInTimeRecovery"), Nothing, "backup defaults may assign its logs to a database";
+    MARIADB_RESTORE = ("k8s.mariadb.com", "Restore"), Records, "a restore invalidates earlier backups";
+    INNODB_CLUSTER = ("mysql.oracle.com", "InnoDBCluster"), Unbounded, "defines a database";
+    MYSQL_BACKUP = ("mysql.oracle.com", "MySQLBackup"), Records, "shows when a database was backed up";
+    NETWORK_POLICY = ("networking.k8s.io", "NetworkPolicy"), Unbounded, "determines which traffic another NetworkPolicy blocks";
+    PERCONA_PG_BACKUP = ("pgv2.percona.com", "PerconaPGBackup"), Records, "shows when a database was backed up";
+    PERCONA_PG = ("pgv2.percona.com", "PerconaPGCluster"), Unbounded, "defines a database";
+    PERCONA_PG_RESTORE = ("pgv2.percona.com", "PerconaPGRestore"), Records, "a restore invalidates earlier backups";
+    PERCONA_PG_UPGRADE = ("pgv2.percona.com", "PerconaPGUpgrade"), Records, "shows a database operation in progress";
+    BUDGET = ("policy", "PodDisruptionBudget"), Budgets, "requires a minimum of healthy pods";
+    POSTGRES_CLUSTER = ("postgres-operator.crunchydata.com", "PostgresCluster"), Unbounded, "defines a database";
+    CNPG_BACKUP = ("postgresql.cnpg.io", "Backup"), Records, "shows when a database was backed up";
+    CNPG = ("postgresql.cnpg.io", "Cluster"), Unbounded, "defines a database";
+    FAILOVER_QUORUM = ("postgresql.cnpg.io", "FailoverQuorum"), Unbounded, "shows how many standbys a promotion needs";
+    POOLER = ("postgresql.cnpg.io", "Pooler"), Nothing, "determines the pods that manifests would create";
+    CNPG_SCHEDULE = ("postgresql.cnpg.io", "ScheduledBackup"), Records, "schedules database backups";
+    PS = ("ps.percona.com", "PerconaServerMySQL"), Unbounded, "defines a database";
+    PS_BACKUP = ("ps.percona.com", "PerconaServerMySQLBackup"), Records, "shows when a database was backed up";
+    PS_CLUSTER_SET = ("ps.percona.com", "PerconaServerMySQLClusterSet"), Records, "shows a database operation in progress";
+    PS_RESTORE = ("ps.percona.com", "PerconaServerMySQLRestore"), Records, "a restore invalidates earlier backups";
+    PSMDB = ("psmdb.percona.com", "PerconaServerMongoDB"), Unbounded, "defines a database";
+    PSMDB_BACKUP = ("psmdb.percona.com", "PerconaServerMongoDBBackup"), Records, "shows when a database was backed up";
+    PSMDB_RESTORE = ("psmdb.percona.com", "PerconaServerMongoDBRestore"), Records, "a restore invalidates earlier backups";
+    PXC = ("pxc.percona.com", "PerconaXtraDBCluster"), Unbounded, "defines a database";
+    PXC_BACKUP = ("pxc.percona.com", "PerconaXtraDBClusterBackup"), Records, "shows when a database was backed up";
+    PXC_RESTORE = ("pxc.percona.com", "PerconaXtraDBClusterRestore"), Records, "a restore invalidates earlier backups";
+    CLUSTER_ROLE = ("rbac.authorization.k8s.io", "ClusterRole"), Rights, "determines the RBAC permissions of workloads";
+    CLUSTER_ROLE_BINDING = ("rbac.authorization.k8s.io", "ClusterRoleBinding"), Rights, "determines the RBAC permissions of workloads";
+    ROLE = ("rbac.authorization.k8s.io", "Role"), Rights, "determines the RBAC permissions of workloads";
+    ROLE_BINDING = ("rbac.authorization.k8s.io", "RoleBinding"), Rights, "determines the RBAC permissions of workloads";
+    VOLUME_SNAPSHOT = ("snapshot.storage.k8s.io", "VolumeSnapshot"), Records, "shows when a database was backed up";
+    PERCONA_PG_OWN = ("upstream.pgv2.percona.com", "PostgresCluster"), Unbounded, "links member pods to their database";
+    VELERO_BACKUP = ("velero.io", "Backup"), Records, "shows when a database was backed up";
+    VELERO_RESTORE = ("velero.io", "Restore"), Records, "a restore invalidates earlier backups";
 }

@@ -1,15 +1,15 @@
-//! Reading JSON that may be anything: what is absent or of another type reads as nothing.
+//! Lenient JSON accessors: a value that is absent or has the wrong type reads as empty.
 //!
-//! Recorded objects passed an API server once, so the rest of the inventory need not carry errors
-//! about them; where nothing would be the wrong answer, the caller decides what the worst is.
+//! Recorded objects were already validated by an API server, so the rest of the inventory does not
+//! need to propagate errors. If empty would be the wrong result, the caller chooses the worst case.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use serde_json::Value;
 
-/// What stands at a JSON pointer. `Value::pointer` makes two copies of each key on the way, and every object of a cluster
-/// is read through here.
+/// Resolves a JSON pointer. `Value::pointer` copies each key twice, and every object in the cluster
+/// is read through this function.
 fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
     let (mut found, mut rest) = (value, pointer);
     while let Value::Object(map) = found {
@@ -23,46 +23,46 @@ fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
         found = map.get(key)?;
         rest = after;
     }
-    // What is left is nothing, a place in a list, or a key that is escaped.
+    // The remainder is empty, an array index, or an escaped key.
     found.pointer(rest)
 }
 
-/// The text at a JSON pointer, empty when there is none.
+/// Returns the string at a JSON pointer, or an empty string.
 pub(super) fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
     let found = at(value, pointer).and_then(Value::as_str);
     found.unwrap_or_default()
 }
 
-/// The count at a JSON pointer.
+/// Returns the non-negative integer at a JSON pointer.
 pub(super) fn count(value: &Value, pointer: &str) -> Option<u32> {
     let number = at(value, pointer)?.as_u64()?;
     Some(u32::try_from(number).unwrap_or(u32::MAX))
 }
 
-/// Whether `true` stands at a JSON pointer.
+/// Whether the value at a JSON pointer is `true`.
 pub(super) fn truth(value: &Value, pointer: &str) -> bool {
     at(value, pointer) == Some(&Value::Bool(true))
 }
 
-/// Whether anything but null stands at a JSON pointer.
+/// Whether the value at a JSON pointer is present and not null.
 pub(super) fn is_set(value: &Value, pointer: &str) -> bool {
     at(value, pointer).is_some_and(|value| !value.is_null())
 }
 
-/// The members of the list at a JSON pointer.
+/// Returns the elements of the array at a JSON pointer.
 pub(super) fn list<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
     let found = at(value, pointer).and_then(Value::as_array);
     found.map_or(&[], Vec::as_slice)
 }
 
-/// The texts of the map at a JSON pointer.
+/// Returns the string entries of the map at a JSON pointer.
 pub(super) fn texts<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v str, &'v str> {
     let entries = at(value, pointer).and_then(Value::as_object);
     let text = |(key, value): (&'v String, &'v Value)| Some((key.as_str(), value.as_str()?));
     entries.into_iter().flatten().filter_map(text).collect()
 }
 
-/// The texts of the map at a JSON pointer, as a map of its own.
+/// Returns an owned copy of the string entries of the map at a JSON pointer.
 pub(super) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
     let texts = texts(value, pointer).into_iter();
     texts
@@ -70,12 +70,12 @@ pub(super) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// The instant at a JSON pointer.
+/// Returns the timestamp at a JSON pointer.
 pub(super) fn instant(value: &Value, pointer: &str) -> Option<Timestamp> {
     text(value, pointer).parse().ok()
 }
 
-/// The condition of this type in `status.conditions`: its status.
+/// Returns the status of the condition with this type in `status.conditions`.
 pub(super) fn condition<'v>(object: &'v Value, kind: &str) -> Option<&'v str> {
     let conditions = list(object, "/status/conditions").iter();
     let mut found = conditions.filter(|condition| text(condition, "/type") == kind);

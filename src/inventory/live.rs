@@ -1,8 +1,8 @@
-//! Which chaos objects of the cluster are live, and which pods they hold.
+//! Determines which chaos objects in the cluster are live, and which pods they affect.
 //!
-//! Conditions are not asked: a finished kill says "all injected" for ever, and one that never
-//! began says "all recovered". Records, the desired phase and whether the fault is an instant tell
-//! the truth.
+//! Chaos Mesh's conditions are ignored: a finished kill reports "all injected" forever, and one
+//! that never started reports "all recovered". The records, the desired phase and whether the fault
+//! is instantaneous are reliable.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,8 +21,8 @@ const CHAOSBLADE: &str = "chaosblade.io";
 
 type Words = &'static [&'static str];
 
-/// Who says by itself that it is over: API group, kinds, and the words of its phase or its conditions. Others have no
-/// such words, and many keep whatever anybody writes into their status.
+/// Kinds that report their own completion: API group, kinds, and terminal phases or conditions.
+/// Other kinds have no such values, and many accept any status that a user writes.
 const LAST_WORDS: &[(&str, Words, Words)] = &[
     ("", &["Pod"], &["Succeeded", "Failed"]),
     (
@@ -48,26 +48,26 @@ const LAST_WORDS: &[(&str, Words, Words)] = &[
     ),
 ];
 
-/// What is live in a cluster.
+/// The live and past chaos of a cluster.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Live {
-    /// The experiments.
+    /// Live experiments.
     pub experiments: Vec<Active>,
-    /// Chaos objects that may be live and cannot be read, a sentence each. What they hold is not
-    /// known, so nothing else can be bounded while they are there.
+    /// A message for each chaos object that may be live but cannot be parsed. Its targets are
+    /// unknown, so no other fault can be bounded while it exists.
     pub unread: Vec<String>,
-    /// The experiments that are over, as far as their chaos objects are still there: the last one first.
+    /// Finished experiments whose chaos objects still exist, most recent first.
     pub past: Vec<Past>,
-    /// The schedules that say that they are a step of a workflow, and of which.
+    /// Maps each schedule that is a workflow step to its workflow.
     pub steps: BTreeMap<ObjectRef, ObjectRef>,
-    /// Chaos objects that are there and do nothing any more, or nothing by themselves.
+    /// Existing chaos objects that have finished, or that inject nothing themselves.
     pub over: Vec<ObjectRef>,
-    /// Which write of each chaos object that is there is known, where it says that.
+    /// Cached version of each existing chaos object, if it has one.
     pub written: BTreeMap<ObjectRef, Written>,
 }
 
 impl Live {
-    /// Adds what an object does, or did.
+    /// Adds the live or past experiment of an object.
     fn add(&mut self, object: &Object, inventory: &Inventory) {
         let (is_over, struck) = (is_finished(object), struck(object));
         match fault::read(object, inventory.surroundings()) {
@@ -80,14 +80,14 @@ impl Live {
                 }
             }
             Err(problem) if !is_over => self.unread.push(format!(
-                "{} is in the cluster and cannot be read ({problem}), so what it holds is not known",
+                "{} exists but cannot be parsed ({problem}), so its targets are unknown",
                 object.reference()
             )),
             Ok(None) | Err(_) => {}
         }
     }
 
-    /// Notes down to which workflow the runs of a schedule belong that is a step: they do not say so themselves.
+    /// Sets the workflow on runs of a schedule that is a workflow step. The runs do not declare it.
     fn place_runs(&mut self, objects: &[&Object], inventory: &Inventory) {
         if self.steps.is_empty() {
             return;
@@ -103,7 +103,8 @@ impl Live {
         }
     }
 
-    /// Of what could do anything by rights that are not known, nobody can tell what it holds.
+    /// Marks experiments with unknown targets as unreadable: if RBAC objects cannot be listed, they
+    /// could do anything.
     pub(super) fn doubt(&mut self, why: &str) {
         let untold = |active: &&Active| {
             let mut faults = active.experiment.faults.iter();
@@ -112,24 +113,25 @@ impl Live {
         let untold = self.experiments.iter().filter(untold);
         self.unread.extend(untold.map(|active| {
             format!(
-                "{} is live and may do anything: {why}",
+                "{} is live and its permissions are unknown: {why}",
                 active.experiment.object
             )
         }));
     }
 }
 
-/// Every live experiment among `objects`, whose pods are in `inventory`. A schedule is not live
-/// between its ticks, be it a step of a workflow or not, and each run it starts is an object of its
-/// own; and so is everything that a workflow of Argo applies. What does not say that it is chaos is how the cluster is,
-/// but for programs that take members of databases away.
+/// Finds the live experiments among `objects`, whose pods are in `inventory`.
+///
+/// A schedule is not live between its ticks, even as a workflow step. Each run that it starts is a
+/// separate object, as is everything that an Argo workflow applies. Objects that are not declared
+/// as chaos count as normal cluster state, except for workloads that take down database members.
 #[must_use]
 pub fn live(objects: &[Object], inventory: &Inventory) -> Live {
     let objects: Vec<&Object> = objects.iter().collect();
     among(&objects, inventory)
 }
 
-/// The same of objects wherever they are kept.
+/// Finds the live experiments among borrowed objects.
 pub(super) fn among(objects: &[&Object], inventory: &Inventory) -> Live {
     let mut live = Live::default();
     let by_others =
@@ -155,11 +157,11 @@ pub(super) fn among(objects: &[&Object], inventory: &Inventory) -> Live {
     live
 }
 
-/// How many objects are looked at that say themselves that they are over. Each is read anew whenever anything changes in
-/// the cluster, and Jobs may stay for ever.
+/// Maximum number of finished objects to consider. Each is parsed again on every change in the
+/// cluster, and Jobs may never be deleted.
 const REMEMBERED: usize = 1000;
 
-/// Of those that are over, the last ones that struck.
+/// Returns the finished objects that injected most recently.
 fn last(over: Vec<&Object>) -> impl Iterator<Item = &Object> {
     let timed = over
         .into_iter()
@@ -169,8 +171,8 @@ fn last(over: Vec<&Object>) -> impl Iterator<Item = &Object> {
     timed.into_iter().take(REMEMBERED).map(|(_, it)| it)
 }
 
-/// Whether a chaos object that is there may still inject: it is live, or something starts it again. What cannot
-/// be read may.
+/// Whether an existing chaos object may still inject: it is live, or it will be started again.
+/// Returns true for an object that cannot be parsed.
 #[must_use]
 pub fn may_inject(object: &Object, inventory: &Inventory) -> bool {
     if is_finished(object) || object.is(LITMUS, "ChaosExperiment") {
@@ -188,7 +190,8 @@ pub fn may_inject(object: &Object, inventory: &Inventory) -> bool {
     }
 }
 
-/// What an object does by itself, with the pods that it holds or held, and whether it is live.
+/// Returns the faults that an object injects itself, with the pods it affects or affected, and
+/// whether it is live.
 fn standing(
     object: &Object,
     experiment: Experiment,
@@ -213,9 +216,11 @@ fn standing(
     Some((active, is_live))
 }
 
-/// What counts of an experiment while it is there: all of it where it says that it is chaos. A program that does not
-/// was judged by what it does to databases, and counts by that. What nobody can tell of it is how the cluster is, and so
-/// is whatever goes on for ever.
+/// Returns the part of an experiment that counts while its object exists.
+///
+/// Declared chaos counts in full. An undeclared workload was judged by its effect on databases, and
+/// counts by that effect. Its faults with unknown targets, and workloads that run forever, count as
+/// normal cluster state.
 fn at_work(
     object: &Object,
     mut experiment: Experiment,
@@ -253,7 +258,8 @@ pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
     pods.iter().any(|pod| group(pod).database.is_some())
 }
 
-/// What an object did that is over since. Where a pod that it hit is gone, whoever it may have hit counts.
+/// Builds the history entry of a finished experiment. If a pod that it hit is gone, all of its
+/// candidates count.
 fn past(object: &Object, was: Active, struck: Timestamp, inventory: &Inventory) -> Past {
     let mut hit = records(object).into_iter().flatten();
     let all_there = hit.all(|record| pod(record, inventory).is_some());
@@ -269,7 +275,8 @@ fn past(object: &Object, was: Active, struck: Timestamp, inventory: &Inventory) 
     }
 }
 
-/// When an object struck last, as far as it tells; `None` where it never did, or others do it for it.
+/// Returns the time of an object's last injection, if known. Returns `None` if it never injected,
+/// or if other objects inject for it.
 fn struck(object: &Object) -> Option<Timestamp> {
     if let Some(records) = records(object) {
         let injected = |it: &Value| it.get("injectedCount").and_then(Value::as_u64) > Some(0);
@@ -284,7 +291,7 @@ fn struck(object: &Object) -> Option<Timestamp> {
     started?.parse().ok()
 }
 
-/// When something was injected, by the events that records list.
+/// Returns the injection times from the events in the records.
 fn applied(records: &[Value]) -> impl Iterator<Item = Timestamp> {
     let events = records.iter().filter_map(|it| it.get("events")?.as_array());
     let says =
@@ -295,7 +302,7 @@ fn applied(records: &[Value]) -> impl Iterator<Item = Timestamp> {
     applied.filter_map(|it| it.get("timestamp")?.as_str()?.parse().ok())
 }
 
-/// What Chaos Mesh has noted down of the pods that an experiment holds.
+/// Returns the Chaos Mesh records of the pods that an experiment affects.
 fn records(object: &Object) -> Option<&[Value]> {
     let records = object
         .value()
@@ -303,7 +310,7 @@ fn records(object: &Object) -> Option<&[Value]> {
     records.and_then(Value::as_array).map(Vec::as_slice)
 }
 
-/// Whether the records say that something is, or will be, injected.
+/// Whether the records show that a fault is, or will be, injected.
 fn holds(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
     let phase = |record: &Value| {
         record
@@ -327,13 +334,14 @@ fn holds(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
     }
 }
 
-/// Whether its records name machines, or pods of another cluster: whom it hits here its aim alone says.
+/// Whether its records name machines, or pods of another cluster. Its targets in this cluster then
+/// follow from its spec alone.
 fn hits_machines(experiment: &Experiment) -> bool {
     let mut faults = experiment.faults.iter();
     faults.any(|fault| matches!(fault.aim, Aim::Nodes(_) | Aim::Unknown(_)))
 }
 
-/// The pods that the records name, `namespace/pod` or `namespace/pod/container`.
+/// Returns the pods that the records name, as `namespace/pod` or `namespace/pod/container`.
 fn pods(records: &[Value], inventory: &Inventory) -> Vec<PodId> {
     let found = records.iter().filter_map(|record| pod(record, inventory));
     let mut pods: Vec<PodId> = found.collect();
@@ -351,8 +359,8 @@ fn is_stopped(object: &Object) -> bool {
     text(object, "/status/experiment/desiredPhase") == Some("Stop")
 }
 
-/// Whether other objects do what this one says: engines what their definition says, and the engine
-/// of a schedule that starts a single one.
+/// Whether other objects inject on behalf of this one: ChaosEngines for a ChaosExperiment, or the
+/// engine of a ChaosSchedule that starts a single one.
 fn is_passive(object: &Object, inventory: &Inventory) -> bool {
     let reference = object.reference();
     let engine = (LITMUS, "ChaosEngine");
@@ -362,8 +370,8 @@ fn is_passive(object: &Object, inventory: &Inventory) -> bool {
         || object.is(LITMUS, "ChaosSchedule") && started().is_some()
 }
 
-/// Whether the object's own word is that it is over. An engine's is not taken for it: whoever may
-/// change engines may write their status.
+/// Whether an object reports that it has finished. A ChaosEngine's status is not trusted for this,
+/// because any user who can update engines can write their status.
 pub(super) fn is_finished(object: &Object) -> bool {
     let phase = text(object, "/status/phase");
     if object.is(CHAOSBLADE, "ChaosBlade") {
@@ -379,8 +387,8 @@ pub(super) fn is_finished(object: &Object) -> bool {
     stopped && !fault::engine_is_at_work(object) || row.is_some_and(|(_, _, words)| says(words))
 }
 
-/// Whether nothing that a ChaosBlade began is in effect. It is in error as soon as one of its victims is spared, and
-/// the others are hit until it is deleted.
+/// Whether none of a ChaosBlade's faults is in effect. Its phase is `Error` as soon as injection
+/// fails on one target, but the other targets stay affected until it is deleted.
 fn hits_nobody(object: &Object) -> bool {
     let failed = |it: &Value| it.get("success") == Some(&Value::Bool(false));
     let spares_all = |it: &Value| {

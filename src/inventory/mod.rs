@@ -1,9 +1,9 @@
-//! What is in the cluster, as far as a decision needs it: small facts and indexes, not objects.
+//! Cluster state that verdicts need, stored as compact facts and indexes instead of full objects.
 //!
-//! One code path (`build`) makes it of recorded objects, of manifests alone ([`Inventory::from_objects`]), and of a
-//! cluster that is watched ([`Cluster::inventory`]).
+//! One code path (`build`) creates it from recorded objects, from manifests alone
+//! ([`Inventory::from_objects`]), and from a watched cluster ([`ClusterCache::inventory`]).
 
-// The objects that it is made of: which kinds, what is kept of them, and what follows where one cannot be listed.
+// Source objects: which kinds, what is stored, and the effect of kinds that cannot be listed.
 mod kinds;
 mod watched;
 mod untold;
@@ -12,7 +12,7 @@ mod store;
 mod world;
 mod expand;
 
-// What a decision needs of each.
+// Facts extracted from each kind.
 mod words;
 mod lenient;
 mod template;
@@ -29,24 +29,24 @@ mod jobs;
 mod group;
 mod database;
 
-// Which experiments are live among them.
+// Live experiments.
 mod live;
 mod active;
 mod written;
 mod audited;
 
-// How it is built, and how others are made of it.
+// Building and deriving inventories.
 mod build;
 mod index;
 mod derived;
 
-// What it is asked.
+// Queries.
 mod select;
 mod data_claim;
 mod sets;
 mod traffic;
 
-// What it is made of, as objects again: for records.
+// Trimmed source objects, for recordings.
 mod excerpt;
 mod excerpts;
 
@@ -85,32 +85,32 @@ use store::Store;
 use untold::Untold;
 use world::World;
 
-/// A pod of an inventory.
+/// Index of a pod in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct PodId(pub u32);
 
-/// A node of an inventory.
+/// Index of a node in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u32);
 
-/// A group of an inventory.
+/// Index of a group in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct GroupId(pub u32);
 
-/// Where the objects of an inventory come from.
+/// Source of an inventory's objects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// A cluster: what is not there does not exist.
+    /// A cluster: an object that is absent does not exist.
     Recorded,
-    /// Manifests alone: controllers and databases are expanded to the pods they would have,
-    /// assumed healthy.
+    /// Manifests only: controllers and databases are expanded to the pods they would have, which
+    /// are assumed to be healthy.
     Manifests,
 }
 
-/// What is in the cluster. Ids are given in order of namespace and name, so that the same objects
-/// always have the same ids.
+/// Snapshot of a cluster. IDs are assigned in order of namespace and name, so the same objects
+/// always get the same IDs.
 ///
-/// A copy shares everything with it but what is changed in it.
+/// Clones are copy-on-write.
 #[derive(Debug, Clone, Default)]
 pub struct Inventory {
     pods: Arc<Vec<Pod>>,
@@ -124,7 +124,7 @@ pub struct Inventory {
     excerpts: Option<Arc<Excerpts>>,
 }
 
-/// What is in the cluster beside pods.
+/// Cluster state other than pods.
 #[derive(Debug, Clone, Default)]
 struct Placed {
     nodes: Vec<Node>,
@@ -141,9 +141,9 @@ struct Placed {
     /// Namespace and name of the CronJobs that are labelled as chaos.
     chaos_cron_jobs: BTreeSet<(String, String)>,
     scalable: Vec<Scalable>,
-    /// The names of Jobs, by namespace.
+    /// Job names by namespace.
     jobs: BTreeMap<Text, BTreeSet<Text>>,
-    /// The namespaces with a pod that uses the network of its node.
+    /// Namespaces that contain a pod with `hostNetwork`.
     on_node_network: BTreeSet<Text>,
     surroundings: Arc<Surroundings>,
     index: Index,
@@ -151,8 +151,8 @@ struct Placed {
 }
 
 impl Inventory {
-    /// An inventory of these objects. What a decision does not need is left out; what cannot be
-    /// understood makes the pods concerned unhealthy or their database unknown, never absent.
+    /// Builds an inventory from objects, dropping data that verdicts do not need. Unrecognized
+    /// input makes the affected pods unhealthy or their database unknown, never absent.
     #[must_use]
     pub fn from_objects(objects: &[Object], origin: Origin) -> Self {
         let around = Arc::new(Surroundings::of(objects));
@@ -160,8 +160,8 @@ impl Inventory {
         build::inventory(&World::new(&store, origin, &Untold::default()), around)
     }
 
-    /// An inventory of a cluster that has not been listed, or not for too long; a phrase says why.
-    /// Nothing is judged by it: every verdict is a refusal.
+    /// Creates the inventory of a cluster that has not been listed yet, or whose cache is stale.
+    /// The reason is a phrase for messages. Every verdict on this inventory is a denial.
     #[must_use]
     pub fn unlisted(why: impl Into<String>) -> Self {
         Self {
@@ -170,52 +170,52 @@ impl Inventory {
         }
     }
 
-    /// Why the cluster is not known, where it is not.
+    /// Returns the reason if the cluster state is unavailable.
     #[must_use]
     pub fn unavailable(&self) -> Option<&str> {
         self.unavailable.as_deref()
     }
 
-    /// What it is made of, where that is kept.
+    /// Returns the trimmed source objects, if they were retained for recording.
     #[must_use]
     pub fn excerpts(&self) -> Option<&Arc<Excerpts>> {
         self.excerpts.as_ref()
     }
 
-    /// Whether a chaos object of this kind, namespace and name is there, live or not.
+    /// Whether a chaos object with this kind, namespace and name exists, live or not.
     #[must_use]
     pub fn has_seen(&self, object: &ObjectRef) -> bool {
         self.over.contains(object) || self.is_live(object)
     }
 
-    /// Whether a chaos object of this kind, namespace and name is live.
+    /// Whether a chaos object with this kind, namespace and name is live.
     #[must_use]
     pub fn is_live(&self, object: &ObjectRef) -> bool {
         let mut active = self.active().iter();
         active.any(|it| it.experiment.object == *object)
     }
 
-    /// Whether a chaos object that was admitted is not seen yet, although one of its name is: that is another one, or
-    /// the same before it was changed.
+    /// Whether the cache lags behind an admitted chaos object: it has an object of that name, but a
+    /// different one, or the version before the update.
     #[must_use]
     pub fn is_behind(&self, admitted: &Object) -> bool {
         let known = self.written.get(admitted.reference());
         known.is_some_and(|known| known.is_before(admitted))
     }
 
-    /// Chaos objects of the cluster that may be live and cannot be read, a sentence each.
+    /// Returns a message for each chaos object that may be live but cannot be parsed.
     #[must_use]
     pub fn unread(&self) -> &[String] {
         &self.unread
     }
 
-    /// Why no PodDisruptionBudget is known, where that is so.
+    /// Returns the reason if PodDisruptionBudgets cannot be listed.
     #[must_use]
     pub fn budgets_untold(&self) -> Option<&str> {
         self.placed.budgets_untold.as_deref()
     }
 
-    /// Every pod, by namespace and name.
+    /// Returns all pods, sorted by namespace and name.
     #[must_use]
     pub fn pods(&self) -> impl ExactSizeIterator<Item = (PodId, &Pod)> {
         self.pods
@@ -224,19 +224,19 @@ impl Inventory {
             .map(|(at, pod)| (PodId(narrow(at)), pod))
     }
 
-    /// A pod.
+    /// Returns the pod with this ID.
     #[must_use]
     pub fn pod(&self, id: PodId) -> &Pod {
         &self.pods[id.0 as usize]
     }
 
-    /// The pod with this namespace and name.
+    /// Looks up a pod by namespace and name.
     #[must_use]
     pub fn find_pod(&self, namespace: &str, name: &str) -> Option<PodId> {
         self.find_in(&self.placed.index.span(namespace), name)
     }
 
-    /// Every node, by name.
+    /// Returns all nodes, sorted by name.
     #[must_use]
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = (NodeId, &Node)> {
         self.placed
@@ -246,13 +246,13 @@ impl Inventory {
             .map(|(at, node)| (NodeId(narrow(at)), node))
     }
 
-    /// A node.
+    /// Returns the node with this ID.
     #[must_use]
     pub fn node(&self, id: NodeId) -> &Node {
         &self.placed.nodes[id.0 as usize]
     }
 
-    /// The nodes a pod may run on, by number: every one for a pod that is only assumed to exist.
+    /// Returns the IDs of the nodes that a pod may run on: all nodes for an assumed pod.
     #[must_use]
     pub fn nodes_of(&self, id: PodId) -> Range<u32> {
         let pod = self.pod(id);
@@ -263,19 +263,19 @@ impl Inventory {
         }
     }
 
-    /// A namespace that exists, or that has pods.
+    /// Looks up a namespace that exists or has pods.
     #[must_use]
     pub fn namespace(&self, name: &str) -> Option<&Namespace> {
         self.placed.namespaces.get(name).map(Arc::as_ref)
     }
 
-    /// Every namespace that exists or has pods, by name.
+    /// Returns all namespaces that exist or have pods, sorted by name.
     pub fn namespaces(&self) -> impl Iterator<Item = (&str, &Namespace)> {
         let all = self.placed.namespaces.iter();
         all.map(|(name, it)| (name.as_str(), it.as_ref()))
     }
 
-    /// Every database and workload, by namespace, kind and name.
+    /// Returns all databases and workloads, sorted by namespace, kind and name.
     #[must_use]
     pub fn groups(&self) -> impl ExactSizeIterator<Item = (GroupId, &Group)> {
         self.placed
@@ -285,13 +285,14 @@ impl Inventory {
             .map(|(at, group)| (GroupId(narrow(at)), group))
     }
 
-    /// A database or workload.
+    /// Returns the database or workload with this ID.
     #[must_use]
     pub fn group(&self, id: GroupId) -> &Group {
         &self.placed.groups[id.0 as usize]
     }
 
-    /// The units of the resource that this database is a unit of; itself alone where it is none.
+    /// Returns all units of the resource that this database is a unit of, or only the database
+    /// itself if it is not a unit.
     pub fn units(&self, id: GroupId) -> impl Iterator<Item = GroupId> {
         let (group, at) = (self.group(id), id.0 as usize);
         let beside = |it: &&Group| !group.unit.is_empty() && it.resource() == group.resource();
@@ -301,19 +302,19 @@ impl Inventory {
         (narrow(at - before)..=narrow(at + after)).map(GroupId)
     }
 
-    /// What people call a database or workload, such as `StatefulSet payments/ledger`.
+    /// Returns the display name of a database or workload, such as `StatefulSet payments/ledger`.
     #[must_use]
     pub fn group_name(&self, id: GroupId) -> String {
         self.group(id).to_string()
     }
 
-    /// The PodDisruptionBudgets, by namespace and name.
+    /// Returns the PodDisruptionBudgets, sorted by namespace and name.
     #[must_use]
     pub fn budgets(&self) -> &[Budget] {
         &self.placed.budgets
     }
 
-    /// Which of [`Inventory::budgets`] are of this namespace.
+    /// Returns the index range of a namespace in [`Inventory::budgets`].
     #[must_use]
     pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
         let start = self
@@ -327,7 +328,7 @@ impl Inventory {
         start..end
     }
 
-    /// The databases and workloads of a namespace.
+    /// Returns the databases and workloads of a namespace.
     pub fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
         let start = self
             .placed
@@ -339,32 +340,32 @@ impl Inventory {
         ids.zip(here)
     }
 
-    /// The NetworkPolicies of a namespace, by name.
+    /// Returns the NetworkPolicies of a namespace, sorted by name.
     #[must_use]
     pub fn network_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
         let found = self.placed.network_policies.get(namespace);
         found.map_or(&[], Vec::as_slice)
     }
 
-    /// The experiments that are live, or may become live.
+    /// Returns the experiments that are live or may become live.
     #[must_use]
     pub fn active(&self) -> &[Active] {
         &self.active.all
     }
 
-    /// Which of them may hit pods in one of these namespaces, in their order.
+    /// Returns the indexes of the active experiments that may hit pods in any of these namespaces.
     #[must_use]
     pub fn active_in<'a>(&self, namespaces: impl Iterator<Item = &'a str>) -> BTreeSet<usize> {
         self.active.near(namespaces)
     }
 
-    /// The objects that chaos objects refer to.
+    /// Returns the objects that chaos objects refer to.
     #[must_use]
     pub fn surroundings(&self) -> &Surroundings {
         &self.placed.surroundings
     }
 
-    /// Whether any of the pods is only assumed to exist.
+    /// Whether any pod is assumed from a template instead of observed.
     #[must_use]
     pub fn assumed(&self) -> bool {
         self.placed.assumed
@@ -374,20 +375,20 @@ impl Inventory {
         select::find(&self.pods, span, name)
     }
 
-    /// Whether there is no node of this name, as far as nodes are known.
+    /// Whether nodes are known and none has this name.
     fn lacks_node(&self, name: &str) -> bool {
         let by_name = |node: &Node| node.name.as_str().cmp(name);
         let known = self.placed.nodes.first().is_some_and(|node| node.known);
         known && self.placed.nodes.binary_search_by(by_name).is_err()
     }
 
-    /// Where every pod is.
+    /// Returns the ID range of all pods.
     fn span(&self) -> Span {
         0..narrow(self.pods.len())
     }
 }
 
-/// A position as an id holds it. No inventory has more entries than ids.
+/// Converts an index to an ID. No inventory has more than `u32::MAX` entries.
 fn narrow(position: usize) -> u32 {
     u32::try_from(position).unwrap_or(u32::MAX)
 }

@@ -1,4 +1,4 @@
-//! A namespace, as far as a decision needs it.
+//! Namespace data that verdicts need.
 
 use std::collections::BTreeMap;
 
@@ -7,24 +7,24 @@ use serde_json::{Value, json};
 use super::lenient::map;
 use crate::object::Object;
 
-/// The label that Kubernetes itself puts on every namespace.
+/// Label that Kubernetes sets on every namespace.
 const NAME: &str = "kubernetes.io/metadata.name";
 
 /// A namespace.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Namespace {
-    /// Labels; `kubernetes.io/metadata.name` is always among them.
+    /// Labels, which always include `kubernetes.io/metadata.name`.
     pub labels: BTreeMap<String, String>,
     /// Annotations.
     pub annotations: BTreeMap<String, String>,
-    /// Whether the Namespace itself is in the inventory. When only its pods are, its labels and
-    /// annotations may be anything.
+    /// Whether the Namespace object is in the inventory. If only its pods are, its labels and
+    /// annotations could be anything.
     pub known: bool,
-    /// The Namespace as rules see it, where it is in the inventory.
+    /// The Namespace object as rules see it, if it is in the inventory.
     pub object: Option<Box<Value>>,
 }
 
-/// What rules see of `metadata`.
+/// Fields of `metadata` that rules can read.
 const METADATA: [&str; 12] = [
     "name",
     "generateName",
@@ -52,7 +52,7 @@ impl Namespace {
         }
     }
 
-    /// A namespace that is known by its pods alone.
+    /// Creates a namespace that is known only from its pods.
     pub(super) fn implied(name: &str) -> Self {
         Self {
             labels: BTreeMap::from([(NAME.to_owned(), name.to_owned())]),
@@ -61,7 +61,7 @@ impl Namespace {
     }
 }
 
-/// A Namespace without what only the API server needs.
+/// Returns a Namespace without the fields that only the API server needs.
 pub(super) fn trimmed(namespace: &Value) -> Value {
     let metadata = namespace.get("metadata").and_then(Value::as_object);
     let kept = metadata.into_iter().flatten();

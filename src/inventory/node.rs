@@ -1,4 +1,4 @@
-//! A node, as far as a decision needs it.
+//! Node data that verdicts need.
 
 use serde_json::Value;
 
@@ -10,26 +10,26 @@ use crate::object::Object;
 /// A node.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Node {
-    /// Name; empty for the one that stands for every node when pods are assumed and no node is
-    /// known.
+    /// Name. Empty for the placeholder that represents all nodes when pods are assumed and no node
+    /// is known.
     pub name: Text,
     /// Labels.
     pub labels: Labels,
-    /// `topology.kubernetes.io/zone`, empty when it has none.
+    /// Value of `topology.kubernetes.io/zone`, or empty.
     pub zone: Text,
-    /// `spec.providerID` in lower case: how its provider names the machine.
+    /// `spec.providerID` in lower case: the provider's name for the machine.
     pub machine: Text,
-    /// The pods that run there, ascending. Pods that are only assumed to exist may run anywhere,
-    /// and are among those of every node.
+    /// Pods on this node, in ascending order. Assumed pods may run anywhere, so they are listed on
+    /// every node.
     pub pods: Vec<PodId>,
-    /// Whether it says that it cannot run pods, or has not said anything for too long.
+    /// Whether the node is NotReady or has stopped reporting its status.
     pub failing: bool,
-    /// Whether the Node itself is in the inventory. When only its pods are, its labels may be
+    /// Whether the Node object is in the inventory. If only its pods are, its labels could be
     /// anything.
     pub known: bool,
 }
 
-/// The label that names a zone, and what it was called before.
+/// The zone label and its deprecated predecessor.
 const ZONE: [&str; 2] = [
     "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/zone",
@@ -52,7 +52,7 @@ impl Node {
         }
     }
 
-    /// A node that is known by its pods alone.
+    /// Creates a node that is known only from its pods.
     pub(super) fn implied(name: &str) -> Self {
         Self {
             name: name.into(),
@@ -61,7 +61,8 @@ impl Node {
     }
 }
 
-/// Whether its readiness is denied, or unknown. Who says nothing of it is not known to fail.
+/// Whether the `Ready` condition is `False` or `Unknown`. A node without it does not count as
+/// failing.
 fn is_failing(object: &Object) -> bool {
     let conditions = object.at(&["status", "conditions"]);
     let mut all = conditions.and_then(Value::as_array).into_iter().flatten();

@@ -1,4 +1,4 @@
-//! A pod, as far as a decision needs it: what it says of itself, and where it belongs.
+//! Pod data that verdicts need: the pod's own fields, and its node, owner and group.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -13,8 +13,8 @@ use super::world::namespace;
 use super::{GroupId, NodeId};
 use crate::object::{LAST_APPLIED, Object};
 
-/// What a pod says of itself, whatever else is in the cluster. What pods of one template have in
-/// common is kept once.
+/// A pod's own fields, which do not depend on other objects. Data shared by the pods of one
+/// template is stored once.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Facts {
     /// Namespace.
@@ -23,50 +23,50 @@ pub struct Facts {
     pub name: Text,
     /// Labels.
     pub labels: Labels,
-    /// Annotations, but for those that [`is_dropped`].
+    /// Annotations, except those matched by [`is_dropped_annotation`].
     pub annotations: Labels,
     /// `spec.serviceAccountName`.
     pub service_account: Text,
-    /// The node's name as the pod says it, also where that node is not in the inventory.
+    /// `spec.nodeName`, even if that node is not in the inventory.
     pub node_name: Text,
     /// `status.phase`.
     pub phase: Text,
-    /// Its own address.
+    /// Primary IP address.
     pub ip: Text,
-    /// Its address of the other family, where it has one of each.
+    /// IP address of the other family, for a dual-stack pod.
     pub second_ip: Text,
     /// `status.nominatedNodeName`.
     pub nominated_node: Text,
     /// The PersistentVolumeClaims it mounts.
     pub claims: Arc<[Text]>,
-    /// Whether it was derived from a controller's template and only assumed to exist.
+    /// Whether it is assumed from a controller's template instead of observed.
     pub assumed: bool,
-    /// Who controls it, as it says itself.
+    /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
-    /// Who controls its controller, as far as its labels tell.
+    /// Owner of its controller, as inferred from its labels.
     pub(super) above: Option<Arc<Owner>>,
-    /// Whether it is ready and stays.
+    /// Whether it is Ready and not terminating.
     pub(super) serves: bool,
     /// Whether it is being deleted.
     pub(super) leaves: bool,
     template: Arc<Template>,
 }
 
-/// A pod, where it belongs in an inventory.
+/// A pod with its node, owner and group in an inventory.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Pod {
     facts: Arc<Facts>,
     /// The node it runs on.
     pub node: Option<NodeId>,
-    /// The workload it belongs to, a ReplicaSet's owner in place of the ReplicaSet.
+    /// The workload it belongs to. A ReplicaSet is replaced by its owner.
     pub owner: Option<Arc<Owner>>,
-    /// The database or workload it is counted in. A finished pod belongs to its group without
-    /// being one of the members that count.
+    /// The database or workload it belongs to. A finished pod has a group but is not one of its
+    /// members.
     pub group: GroupId,
-    /// Whether it serves: Ready, not being deleted, on a node that is there, and not under an active
-    /// fault that hides behind readiness.
+    /// Whether it serves: Ready, not terminating, on an existing node, and not under an active
+    /// fault that readiness does not reflect.
     pub healthy: bool,
-    /// Whether its node is gone, and with it whoever would say that it is not ready any more.
+    /// Whether its node is gone, so that no kubelet can report it as not ready.
     stranded: bool,
 }
 
@@ -82,7 +82,7 @@ pub struct Owner {
 }
 
 impl Owner {
-    /// A workload of the group `apps`.
+    /// Creates an owner in the API group `apps`.
     pub(super) fn app(kind: &str, name: impl Into<Text>) -> Self {
         Self {
             api_group: "apps".into(),
@@ -91,7 +91,7 @@ impl Owner {
         }
     }
 
-    /// A pod that nothing controls is a workload of its own.
+    /// Creates the owner of a pod without a controller, which is its own workload.
     pub(super) fn bare(pod: &Facts) -> Self {
         Self {
             kind: "Pod".into(),
@@ -100,7 +100,7 @@ impl Owner {
         }
     }
 
-    /// API group and kind.
+    /// Returns the API group and kind.
     pub(super) fn resource(&self) -> (&str, &str) {
         (&self.api_group, &self.kind)
     }
@@ -122,8 +122,8 @@ impl Deref for Pod {
     }
 }
 
-/// What pods are annotated with that no selector means: what was applied, as long as they are
-/// themselves, and what the plugins of networks note down, which is another text for every pod.
+/// Pod annotations that are not stored because selectors do not use them: the last applied
+/// configuration, which is as large as the pod, and CNI plugin state, which differs for every pod.
 const DROPPED: &[&str] = &[
     LAST_APPLIED,
     "cni.projectcalico.org/containerID",
@@ -134,14 +134,14 @@ const DROPPED: &[&str] = &[
     "k8s.v1.cni.cncf.io/networks-status",
 ];
 
-/// Whether an annotation is not kept of pods, so that what it says there is not known.
+/// Whether a pod annotation is not stored, so that its value is unknown.
 #[must_use]
 pub fn is_dropped(annotation: &str) -> bool {
     DROPPED.contains(&annotation)
 }
 
 impl Facts {
-    /// What a pod says that is recorded.
+    /// Extracts the facts of an observed pod.
     pub(super) fn recorded(object: &Object, words: &mut Words) -> Self {
         let value = object.value();
         let ip = match text(value, "/status/podIP") {
@@ -169,7 +169,7 @@ impl Facts {
         }
     }
 
-    /// What the metadata and the spec of a pod or of a template say, with the defaults of the API.
+    /// Extracts facts from the metadata and spec of a pod or pod template, applying API defaults.
     pub(super) fn described(value: &Value, words: &mut Words) -> Self {
         let mut annotations = texts(value, "/metadata/annotations");
         annotations.retain(|key, _| !is_dropped(key));
@@ -188,20 +188,20 @@ impl Facts {
         }
     }
 
-    /// A label's value, empty when it has none.
+    /// Returns a label's value, or an empty string.
     #[must_use]
     pub fn label(&self, key: &str) -> &str {
         self.labels.get(key).unwrap_or_default()
     }
 
-    /// An annotation's value, empty when it has none.
+    /// Returns an annotation's value, or an empty string.
     #[must_use]
     pub fn annotation(&self, key: &str) -> &str {
         self.annotations.get(key).unwrap_or_default()
     }
 
-    /// Whether it mounts this claim. A pod that is only assumed to exist mounts those that are called
-    /// after it, as StatefulSets and operators call them.
+    /// Whether it mounts this PVC. An assumed pod also mounts PVCs that are named after it,
+    /// following the convention of StatefulSets and operators.
     pub(super) fn mounts(&self, claim: &str) -> bool {
         let named = || {
             let rest = claim.strip_suffix(self.name.as_str());
@@ -213,7 +213,7 @@ impl Facts {
 }
 
 impl Pod {
-    /// A pod as it was recorded. Its node and group are found later, by those who know the others.
+    /// Creates an observed pod. Its node and group are assigned later, once all objects are known.
     pub(super) fn recorded(facts: &Arc<Facts>, owner: Option<Arc<Owner>>) -> Self {
         Self {
             healthy: facts.serves,
@@ -225,13 +225,13 @@ impl Pod {
         }
     }
 
-    /// A pod that a controller would make from `template`.
+    /// Creates the pod that a controller would create from `template`.
     pub(super) fn assumed(template: &Value, namespace: &str, name: String, owner: Owner) -> Self {
         let described = Facts::described(template, &mut Words::default());
         Self::of_template(&described, namespace, name, owner)
     }
 
-    /// A pod that a controller would make of what its template describes.
+    /// Creates the pod that a controller would create from an already parsed template.
     pub(super) fn of_template(
         template: &Facts,
         namespace: &str,
@@ -249,37 +249,37 @@ impl Pod {
         Self::recorded(&Arc::new(facts), Some(Arc::new(owner)))
     }
 
-    /// The same pod with this label.
+    /// Sets a label.
     pub(super) fn with_label(mut self, key: &str, value: &str) -> Self {
         let facts = Arc::make_mut(&mut self.facts);
         facts.labels = facts.labels.with(key, value);
         self
     }
 
-    /// The same pod on the node of this name.
+    /// Sets the node name.
     pub(super) fn on(mut self, node: &str) -> Self {
         Arc::make_mut(&mut self.facts).node_name = node.into();
         self
     }
 
-    /// The workload it belongs to; a bare pod is one of its own.
+    /// Returns the workload it belongs to. A bare pod is its own workload.
     pub(super) fn workload(&self) -> Owner {
         let owner = self.owner.as_deref().cloned();
         owner.unwrap_or_else(|| Owner::bare(self))
     }
 
-    /// Counts it as lost with its node.
+    /// Marks it as lost with its node.
     pub(super) fn strand(&mut self) {
         self.stranded = true;
         self.healthy = false;
     }
 
-    /// Whether it serves by its own word, which ends with its node.
+    /// Whether it reports that it serves, and its node still exists.
     pub(super) fn serves(&self) -> bool {
         self.facts.serves && !self.stranded
     }
 
-    /// Whether it has done its work and will not serve again. Selectors still find it.
+    /// Whether it has completed and will not serve again. Selectors still match it.
     #[must_use]
     pub fn is_finished(&self) -> bool {
         let of_job = self.owner.as_ref().is_some_and(|owner| owner.kind == "Job");

@@ -1,4 +1,4 @@
-//! Workloads that are scaled: which of their pods that concerns.
+//! Determines which pods are affected when workloads are scaled.
 
 use super::Pod;
 use super::kinds::{DEPLOYMENT, Kind, STATEFUL_SET};
@@ -17,11 +17,11 @@ pub(super) struct Scalable {
     name: Text,
     labels: Labels,
     replicas: u32,
-    /// The number of its first pod, where pods are numbered.
+    /// Ordinal of its first pod, if its pods have ordinals.
     first: u32,
 }
 
-/// Every workload that can be scaled, by kind, namespace and name.
+/// Returns all scalable workloads, sorted by kind, namespace and name.
 pub(super) fn scalable(world: &World<'_>) -> Vec<Scalable> {
     let of_kind = |kind: Kind| {
         world.workloads(kind).map(move |workload| Scalable {
@@ -37,8 +37,8 @@ pub(super) fn scalable(world: &World<'_>) -> Vec<Scalable> {
 }
 
 impl Scalable {
-    /// Whether scaling to `keeps` pods takes this one away. Which of the pods of a Deployment go,
-    /// nobody can tell.
+    /// Whether scaling to `remaining` pods removes this pod. Any pod of a Deployment may be
+    /// removed.
     fn loses(&self, pod: &Pod, keeps: u32) -> bool {
         let ordinal = pod
             .name
@@ -51,7 +51,7 @@ impl Scalable {
     }
 }
 
-/// A scaling, made ready to be asked of many pods.
+/// A scaling fault, prepared for matching against many pods.
 pub(super) struct Scaled<'s> {
     known: Vec<&'s Scalable>,
     chosen: Vec<&'s Scalable>,
@@ -59,7 +59,8 @@ pub(super) struct Scaled<'s> {
 }
 
 impl<'s> Scaled<'s> {
-    /// Scales workloads of a kind, in lower case. When which comes first may change, any may.
+    /// Prepares the scaling of workloads of a kind, given in lower case. If their order can change
+    /// before injection, any matching workload may be chosen.
     pub(super) fn new(
         (kind, scaling): (&str, &Scaling),
         namespaces: &Namespaces,
@@ -86,7 +87,7 @@ impl<'s> Scaled<'s> {
         }
     }
 
-    /// Whether the scaling concerns a pod of the kind. A workload that is not in view may be any.
+    /// Whether the scaling affects a pod of this kind. An unknown workload counts as affected.
     pub(super) fn concerns(&self, pod: &Pod) -> bool {
         let Some(owner) = &pod.owner else {
             return false;

@@ -1,4 +1,4 @@
-//! Selections: which pods and nodes a tool would find.
+//! Evaluates selections: which pods and nodes a chaos tool would find.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -15,32 +15,33 @@ use crate::fault::{
 use crate::object::{ObjectRef, place};
 use crate::selector::{LabelSelector, Operator, Requirement};
 
-/// The answer to a selection.
+/// Result of a selection.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Candidates {
-    /// The distinct pods, ascending.
+    /// Distinct pods, in ascending order.
     pub pods: Vec<PodId>,
-    /// How many entries the tool's own list has; modes draw from that list.
+    /// Length of the tool's own list, which modes draw from.
     pub listed: usize,
-    /// Whether the tool itself would fail here and select nothing (a named node is missing).
+    /// Whether the tool itself would fail and select nothing, because a named node does not exist.
     pub fails: bool,
 }
 
-/// How a selection is read.
+/// Point in time for which a selection is evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum View {
-    /// As the cluster is now.
+    /// The current cluster state.
     Now,
-    /// As it may be when the fault selects: conditions on what changes by itself (phase, node,
-    /// address) are taken as true.
+    /// Any state when the fault selects its targets: conditions on volatile fields (phase, node, IP
+    /// address) count as true.
     Later,
 }
 
 impl Inventory {
-    /// The pods that a selection matches. Costs what it matches, not what exists.
+    /// Returns the pods that a selection matches. The cost is proportional to the matches, not to
+    /// the cluster's size.
     ///
-    /// Where pods are only assumed to exist, nothing is known of what changes by itself, and every
-    /// view is [`View::Later`].
+    /// If pods are assumed, volatile fields are unknown and [`SelectionTime::Later`] always
+    /// applies.
     #[must_use]
     pub fn select(&self, selection: &Selection, view: View) -> Candidates {
         let mut found = Vec::new();
@@ -56,7 +57,7 @@ impl Inventory {
         self.candidates(found, selection.list)
     }
 
-    /// The nodes that a node target may hit, ascending.
+    /// Returns the nodes that a node target may hit, in ascending order.
     #[must_use]
     pub fn select_nodes(&self, target: &NodeTarget, view: View) -> Vec<NodeId> {
         let mut nodes: Vec<NodeId> = match &target.nodes {
@@ -71,7 +72,7 @@ impl Inventory {
         nodes
     }
 
-    /// Whether a namespace is one of these.
+    /// Whether a namespace is among the selected ones.
     pub(super) fn is_among(&self, namespaces: &Namespaces, name: &str) -> bool {
         let listed = |names: &[String]| names.iter().any(|it| it == name);
         match namespaces {
@@ -88,7 +89,7 @@ impl Inventory {
         }
     }
 
-    /// Whether a namespace fits. What is not known of one counts as fitting.
+    /// Whether a namespace satisfies the predicate. An unknown namespace counts as a match.
     pub(super) fn may_be(&self, name: &str, fits: impl Fn(&Namespace) -> bool) -> bool {
         let namespace = self.namespace(name);
         namespace.is_none_or(|it| !it.known || fits(it))
@@ -102,7 +103,7 @@ impl Inventory {
         (0..).zip(&self.placed.nodes).map(|(id, _)| NodeId(id))
     }
 
-    /// The nodes with one of the names or with the labels, ascending.
+    /// Returns the nodes that match by name or by labels, in ascending order.
     fn matching_nodes(&self, query: &NodeQuery) -> Vec<NodeId> {
         let labelled = |node: &Node| {
             let labels = query.labels.as_ref();
@@ -141,20 +142,20 @@ impl Inventory {
     }
 }
 
-/// One query, made ready to be asked of many pods.
+/// A query, prepared for matching against many pods.
 struct Search<'s> {
     inventory: &'s Inventory,
     query: &'s PodQuery,
-    /// Whether what changes by itself is taken to match.
+    /// Whether conditions on volatile fields count as true.
     later: bool,
-    /// The nodes a pod may run on, ascending; any when `None`.
+    /// Nodes that a pod may run on, in ascending order; `None` allows any node.
     nodes: Option<Vec<NodeId>>,
     reach: Option<Reach>,
     scaled: Option<Scaled<'s>>,
 }
 
 impl<'s> Search<'s> {
-    /// `None` when the tool itself would fail, because a node it names does not exist.
+    /// Returns `None` if the tool itself would fail because a named node does not exist.
     fn new(inventory: &'s Inventory, query: &'s PodQuery, view: View) -> Option<Self> {
         let later = view == View::Later;
         let nodes = query.nodes.as_ref().filter(|_| !later);
@@ -181,7 +182,7 @@ impl<'s> Search<'s> {
         })
     }
 
-    /// Appends the answers, repeats included.
+    /// Appends the matching pods, including duplicates.
     fn run(&self, found: &mut Vec<PodId>) {
         for span in self.spans() {
             match &self.query.names {
@@ -191,13 +192,13 @@ impl<'s> Search<'s> {
         }
     }
 
-    /// Where to look, a span for each time a namespace is listed.
+    /// Returns the ID ranges to search, one for each occurrence of a namespace in the query.
     fn spans(&self) -> Vec<Span> {
         let (inventory, namespaces) = (self.inventory, &self.query.namespaces);
         let index = &inventory.placed.index;
         let fits = |name: &str| inventory.is_among(namespaces, name);
         match namespaces {
-            // A name is looked for in one namespace at a time.
+            // Pod names are looked up in one namespace at a time.
             Namespaces::All if self.query.names.is_none() => Vec::from([inventory.span()]),
             Namespaces::Named(names) => names.iter().map(|name| index.span(name)).collect(),
             Namespaces::Annotated {
@@ -220,7 +221,7 @@ impl<'s> Search<'s> {
         found.extend(ids.filter(|id| self.matches(*id)));
     }
 
-    /// Goes through the shortest list that every answer is on.
+    /// Scans the shortest list that contains all matches.
     fn by_index(&self, span: &Span, found: &mut Vec<PodId>) {
         if let Some(lists) = self.shortest(span) {
             let pods = lists.into_iter().flatten().copied();
@@ -231,7 +232,8 @@ impl<'s> Search<'s> {
         }
     }
 
-    /// The lists that together hold every answer in `span`, where they are shorter than `span`.
+    /// Returns index lists that together contain all matches in `span`, if they are shorter than
+    /// `span`.
     fn shortest<'i>(&'i self, span: &'i Span) -> Option<Vec<&'i [PodId]>> {
         let index = &self.inventory.placed.index;
         let one_of = |it: &&Requirement| it.operator == Operator::In;
@@ -309,7 +311,7 @@ impl<'s> Search<'s> {
     }
 }
 
-/// Whether it has the annotations. Of those that are not kept any may be there.
+/// Whether a pod matches the annotation selector. Annotations that are not stored count as a match.
 fn annotated(query: &PodQuery, pod: &Pod) -> bool {
     let mut asked = query.annotations.requirements.iter();
     asked.all(|it| is_dropped(&it.key) || it.matches(&pod.annotations))
@@ -338,8 +340,8 @@ fn owned_by(kind: &str, pod: &Pod) -> bool {
     owner.is_some_and(|owner| owner.kind.eq_ignore_ascii_case(kind))
 }
 
-/// Whether an object is this pod, or makes it. A CronJob makes pods through its Jobs, which are called after it and
-/// the minute they are for.
+/// Whether an object is this pod or owns it. A CronJob owns pods through its Jobs, which are named
+/// after it and the scheduled minute.
 fn is_of(object: &ObjectRef, pod: &Pod) -> bool {
     let maker = pod.workload();
     let (kind, name) = (maker.kind.as_str(), maker.name.as_str());
@@ -371,7 +373,7 @@ fn read(field: PodField, pod: &Pod) -> &str {
     }
 }
 
-/// A selection of the pods of one namespace that have these labels.
+/// Returns a selection of the pods with these labels in one namespace.
 pub(super) fn labelled(namespace: &str, labels: LabelSelector) -> Selection {
     let query = PodQuery {
         namespaces: Namespaces::Named(vec![namespace.to_owned()]),
@@ -384,7 +386,7 @@ pub(super) fn labelled(namespace: &str, labels: LabelSelector) -> Selection {
     }
 }
 
-/// The pod called `name` among those of one namespace, which are sorted by name.
+/// Finds a pod by name among those of one namespace, which are sorted by name.
 pub(super) fn find(pods: &[Pod], span: &Range<u32>, name: &str) -> Option<PodId> {
     let namespace = pods.get(span.start as usize..span.end as usize)?;
     let at = namespace.binary_search_by(|pod| pod.name.as_str().cmp(name));

@@ -1,4 +1,4 @@
-//! Services, and what an address leads to.
+//! Services, and resolution of addresses to pods.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -12,26 +12,26 @@ use super::world::namespace;
 use super::{Inventory, Pod, PodId};
 use crate::object::Object;
 
-/// A Service, as far as addresses need it.
+/// Service data that is needed to resolve addresses.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Service {
     pub(super) address: Address,
-    /// The pods behind it, ascending.
+    /// Backend pods, in ascending order.
     pub(super) pods: Vec<PodId>,
 }
 
-/// What a Service says of itself.
+/// A Service's own fields.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Address {
     pub(super) namespace: Text,
     pub(super) name: Text,
-    /// The addresses it answers at.
+    /// Cluster, external and load balancer IPs.
     addresses: Arc<[IpAddr]>,
-    /// The labels of the pods behind it. Without any, somebody else says where it leads.
+    /// Pod selector. If it is empty, another controller manages the endpoints.
     pub(super) selector: Labels,
-    /// Its own labels, which tell whose it is where it selects nobody.
+    /// The Service's own labels, which identify its database if it has no selector.
     pub(super) labels: Labels,
-    /// The name that it stands for, where it is nothing but another name.
+    /// `spec.externalName` of an `ExternalName` Service.
     pub(super) alias: Text,
 }
 
@@ -59,7 +59,7 @@ impl Address {
     }
 }
 
-/// Every address a Service answers at.
+/// Returns all IP addresses of a Service.
 fn addresses(service: &Value) -> Vec<IpAddr> {
     let texts = |pointer| list(service, pointer).iter().filter_map(Value::as_str);
     let ingress = list(service, "/status/loadBalancer/ingress").iter();
@@ -71,16 +71,16 @@ fn addresses(service: &Value) -> Vec<IpAddr> {
     all.filter_map(|address| address.parse().ok()).collect()
 }
 
-/// What a list of addresses leads to.
+/// The IP blocks and pods that a list of addresses resolves to.
 #[derive(Debug, Default)]
 pub(super) struct Reach {
     blocks: Vec<Block>,
-    /// Pods behind Services, ascending.
+    /// Backend pods of the matching Services, in ascending order.
     pods: Vec<PodId>,
 }
 
 impl Reach {
-    /// What these addresses lead to: addresses, blocks of them, and names of Services.
+    /// Resolves IP addresses, CIDR blocks and Service names.
     pub(super) fn new(addresses: &[String], services: &[Service]) -> Self {
         let mut reach = Self::default();
         let mut hosts: Vec<&str> = addresses.iter().map(|it| it.trim()).collect();
@@ -103,7 +103,7 @@ impl Reach {
         reach
     }
 
-    /// Whether one of the addresses leads to this pod.
+    /// Whether any of the addresses resolves to this pod.
     pub(super) fn covers(&self, id: PodId, pod: &Pod) -> bool {
         let covered = |ip: IpAddr| self.blocks.iter().any(|block| block.contains(ip));
         let mut own = [&pod.ip, &pod.second_ip].into_iter();
@@ -112,14 +112,14 @@ impl Reach {
 }
 
 impl Inventory {
-    /// Whether one of these addresses is that of the API server, as pods know it.
+    /// Whether any of these addresses resolves to the API server's in-cluster Service.
     #[must_use]
     pub fn leads_to_api_server(&self, addresses: &[String]) -> bool {
         let is_own =
             |it: &&Service| it.address.name == "kubernetes" && it.address.namespace == "default";
         let mut services = self.placed.services.iter();
         services.find(is_own).is_some_and(|own| {
-            // No pod is known behind it, so that one stands for those there are.
+            // The Service has no known backends, so use a placeholder pod.
             let told = Service {
                 address: own.address.clone(),
                 pods: vec![PodId(0)],
@@ -144,14 +144,14 @@ fn answering(services: &[Service], block: Block) -> Vec<PodId> {
     answering.flat_map(|it| it.pods.iter().copied()).collect()
 }
 
-/// The Services that a host name means, in whatever case: `service`, `service.namespace`, with or without `svc`
-/// and the domain of the cluster, and a pod's name in front. A name without a namespace is looked for in
-/// all of them.
+/// Returns the Services that a host name refers to, ignoring case: `service` or
+/// `service.namespace`, optionally followed by `svc` and the cluster domain, or preceded by a pod
+/// name. A name without a namespace is looked up in all namespaces.
 fn named<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
     let host = host.trim_end_matches('.').to_ascii_lowercase();
     let mut parts: Vec<&str> = host.split('.').collect();
-    // A Service or a namespace may be called so too: what ends a name comes after both.
+    // A Service or a namespace can itself be named `svc`, so look for the suffix only after both.
     let end = (2..parts.len()).find(|at| parts[*at] == "svc");
     parts.truncate(end.unwrap_or(parts.len()));
     let is = |service: &Service, name: &str, namespace: &str| {
@@ -171,7 +171,7 @@ fn named<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
     services.iter().filter(meant).collect()
 }
 
-/// A block of addresses, or one address.
+/// A CIDR block or a single IP address.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Block {
     address: IpAddr,
@@ -179,7 +179,7 @@ pub(super) struct Block {
 }
 
 impl Block {
-    /// Reads `10.0.0.0/8`, `10.0.0.1`, `10.0.0.1:5432`, `[::1]:5432` and the like.
+    /// Parses `10.0.0.0/8`, `10.0.0.1`, `10.0.0.1:5432`, `[::1]:5432` and similar forms.
     pub(super) fn read(text: &str) -> Option<Self> {
         if let Some((address, prefix)) = text.split_once('/') {
             let (address, prefix) = (address.parse().ok()?, prefix.parse().ok()?);
@@ -194,7 +194,7 @@ impl Block {
         })
     }
 
-    /// Reads the name that every pod has after its address, such as `10-0-0-1.namespace.pod.cluster.local` or
+    /// Parses a pod's IP-based DNS name, such as `10-0-0-1.namespace.pod.cluster.local` or
     /// `fd00--1.namespace.pod.cluster.local`.
     fn of_pod(host: &str) -> Option<Self> {
         let host = host.to_ascii_lowercase();

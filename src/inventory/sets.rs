@@ -1,4 +1,4 @@
-//! Candidates parted into the sets that a tool draws from separately.
+//! Partitions candidates into the sets that a tool draws from separately.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use super::{Candidates, Inventory, Pod, PodId};
 use crate::fault::Sets;
 
 impl Inventory {
-    /// The candidates, set by set; a pod may be in several.
+    /// Partitions the candidates into sets. A pod may be in several.
     ///
-    /// A pod that the tool lists twice may be listed twice in any set, so that every set is as much
-    /// longer as the whole list is.
+    /// A pod that the tool lists twice may be duplicated in any set, so every set's length includes
+    /// all duplicates of the full list.
     #[must_use]
     pub fn part(&self, found: &Candidates, sets: &Sets) -> Vec<Candidates> {
         let mut parts = BTreeMap::<String, Vec<PodId>>::new();
@@ -32,8 +32,8 @@ impl Inventory {
     }
 }
 
-/// The sets a pod is in. Pods of a Deployment may be of several ReplicaSets, each an owner of its
-/// own.
+/// Returns the keys of the sets that a pod is in. The pods of a Deployment may belong to several
+/// ReplicaSets, each of which is a separate owner.
 fn keys(pod: &Pod, sets: &Sets) -> Vec<String> {
     match (sets, &pod.owner) {
         (Sets::Labels(labels), _) => {

@@ -1,5 +1,5 @@
-//! What is kept of the objects that an inventory is made of: facts of those there are many of, and
-//! the objects themselves, trimmed, of those there are few of.
+//! Storage for the objects that an inventory is built from. Numerous kinds are stored as facts, the
+//! others as full objects without unused fields.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,13 +18,13 @@ use super::{Namespace, Node};
 use crate::fault;
 use crate::object::{Object, ObjectRef, place};
 
-/// By namespace and name. What has no namespace is in one without a name.
+/// Entries by namespace and name. Objects without a namespace share one key.
 pub(super) type ByPlace<T> = BTreeMap<Text, BTreeMap<Text, T>>;
 
-/// By API group and kind.
+/// Entries by API group and kind.
 type ByKind<T> = BTreeMap<Text, BTreeMap<Text, ByPlace<T>>>;
 
-/// What is kept of the objects that an inventory is made of.
+/// Cached facts and objects that an inventory is built from.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Store {
     words: Words,
@@ -34,7 +34,7 @@ pub(super) struct Store {
     pub(super) budgets: ByPlace<Wish>,
     pub(super) nodes: BTreeMap<Text, Node>,
     pub(super) namespaces: BTreeMap<Text, Arc<Namespace>>,
-    /// Everything else, and of the kinds above what may be chaos.
+    /// Objects of all other kinds, and objects of the kinds above that may be chaos.
     pub(super) objects: ByKind<Arc<Object>>,
 }
 
@@ -47,8 +47,8 @@ impl Store {
         store
     }
 
-    /// Keeps what a decision needs of an object, in place of what was kept under its name; answers
-    /// the object as it is kept, where it is.
+    /// Stores the data that verdicts need from an object, replacing any entry with the same name.
+    /// Returns the full object if it was stored.
     pub(super) fn put(&mut self, object: &Object) -> Option<Arc<Object>> {
         let reference = object.reference();
         let words = &mut self.words;
@@ -78,7 +78,7 @@ impl Store {
         self.put_whole(object)
     }
 
-    /// What makes pods, in a few words. What only its pods' labels would say of it is not kept.
+    /// Stores the facts of a workload, unless they can be inferred from its pods' labels.
     fn put_other(&mut self, object: &Object, (place, name): (Text, Text)) {
         if !makes_pods(object) {
             return;
@@ -95,7 +95,7 @@ impl Store {
         }
     }
 
-    /// Keeps the object itself, trimmed, where something reads more of it.
+    /// Stores the full object, without unused fields, if a reader needs more than its facts.
     fn put_whole(&mut self, object: &Object) -> Option<Arc<Object>> {
         let reference = object.reference();
         if !is_read_whole(object) {
@@ -112,7 +112,7 @@ impl Store {
         Some(whole)
     }
 
-    /// Forgets an object.
+    /// Removes an object.
     pub(super) fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
         let (place, name) = (place(&reference.namespace), reference.name.as_str());
@@ -139,7 +139,7 @@ impl Store {
         }
     }
 
-    /// Takes what `list` keeps of a kind in place of what is kept here.
+    /// Replaces all objects of a kind with those in `list`.
     pub(super) fn adopt(&mut self, kind: (&str, &str), list: Self) {
         if kind == kinds::POD {
             self.pods = list.pods;
@@ -157,7 +157,7 @@ impl Store {
         self.words.absorb(list.words);
     }
 
-    /// How many objects of a kind something is kept of.
+    /// Returns the number of stored objects of a kind.
     pub(super) fn count(&self, kind: (&str, &str)) -> usize {
         let objects = of_kind(&self.objects, kind).map_or(0, size);
         if kind == kinds::POD {
@@ -175,7 +175,7 @@ impl Store {
         }
     }
 
-    /// Every object of a kind that is kept itself, by namespace and name.
+    /// Returns the full objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: (&str, &str)) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
         let places = of_kind(&self.objects, kind)
             .into_iter()
@@ -183,7 +183,7 @@ impl Store {
         places.flat_map(BTreeMap::values)
     }
 
-    /// Every object that is kept itself, by kind, namespace and name.
+    /// Returns all full objects, sorted by kind, namespace and name.
     pub(super) fn whole(&self) -> impl Iterator<Item = &Arc<Object>> {
         let kinds = self.objects.values().flat_map(BTreeMap::values);
         let places = kinds.flat_map(BTreeMap::values);
@@ -191,14 +191,13 @@ impl Store {
     }
 }
 
-/// Whether pods may be counted in an object. Of what Kubernetes itself serves, only what has a
-/// template.
+/// Whether an object may own pods. Built-in kinds qualify only with a template or replicas.
 pub(super) fn makes_pods(object: &Object) -> bool {
     let has_template = object.spec().get("template").is_set();
     has_template || object.spec().get("replicas").is_set() || object.reference().group.contains('.')
 }
 
-/// Kinds of which facts are enough, unless they say that they are chaos.
+/// Kinds that are stored only as facts, unless they are declared as chaos.
 const IN_FACTS: &[kinds::Kind] = &[
     kinds::POD,
     kinds::SERVICE,
@@ -214,14 +213,14 @@ const IN_FACTS: &[kinds::Kind] = &[
     kinds::JOB,
 ];
 
-/// Whether an object is of a kind of which facts are enough.
+/// Whether an object's kind is stored as facts.
 pub(super) fn is_in_facts(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
     IN_FACTS.iter().any(|it| kind == *it)
 }
 
-/// Whether somebody reads more of an object than facts.
+/// Whether any reader needs more of an object than its facts.
 pub(super) fn is_read_whole(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
@@ -234,9 +233,10 @@ pub(super) fn is_read_whole(object: &Object) -> bool {
     fault::is_read(kind) || (!around && kinds::ROWS.iter().any(|row| kind == row.kind))
 }
 
-/// What no reader looks at, and is long: where it is, and what.
+/// Large fields that no reader uses, as parent pointer and key.
 const DROPPED: &[(&str, &str)] = &[("/metadata", "managedFields")];
-/// Removes from a workload that is not chaos what may hold credentials, as far as the audit does not need it.
+/// Removes fields that may hold credentials from a workload that is not chaos, unless the audit
+/// needs them.
 fn redact(object: &Object, value: &mut Value) {
     let path = match object.reference().kind.as_str() {
         "CronJob" => "/spec/jobTemplate/spec/template",
@@ -276,7 +276,7 @@ fn redact(object: &Object, value: &mut Value) {
     }
 }
 
-/// An object without what no reader looks at.
+/// Returns a copy of an object without the fields that no reader uses.
 pub(super) fn trimmed(object: &Object) -> Object {
     let mut value = object.value().clone();
     if fault::is_workload(object) && !fault::may_be_live(object) {
@@ -290,7 +290,7 @@ pub(super) fn trimmed(object: &Object) -> Object {
     if let Some(Value::Object(annotations)) = value.pointer_mut("/metadata/annotations") {
         annotations.retain(|key, _| !is_dropped(key));
     }
-    // What names it is still there.
+    // The identifying fields are still present.
     let kept = Object::new(value).map(|it| it.in_namespace(&object.reference().namespace));
     kept.unwrap_or_else(|_| object.clone())
 }

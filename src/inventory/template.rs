@@ -1,4 +1,4 @@
-//! What pods of one template have in common.
+//! Pod spec fields that all pods of one template share.
 
 use serde_json::Value;
 
@@ -7,38 +7,38 @@ use super::lenient::{count, list, text, truth};
 use super::toleration::Toleration;
 use super::words::{Text, Words};
 
-/// What pods of one template have in common.
+/// Pod spec fields that all pods of one template share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Template {
     /// `spec.schedulerName`.
     pub scheduler: Text,
     /// `spec.restartPolicy`.
     pub restart_policy: Text,
-    /// Whether its pods share the node's network.
+    /// `spec.hostNetwork`.
     pub host_network: bool,
-    /// The taints they put up with for as long as they last.
+    /// `NoExecute` tolerations without a time limit.
     pub tolerations: Vec<Toleration>,
-    /// Names of their regular containers, in order.
+    /// Names of the regular containers, in order.
     pub containers: Vec<Text>,
-    /// The ports that their containers say they listen at, those of exporters left out.
+    /// Declared container ports, except those of metrics exporters.
     pub ports: Vec<ContainerPort>,
-    /// What tells databases by what their containers run.
+    /// The program that each container runs, used to recognize databases.
     pub(super) programs: Vec<Program>,
 }
 
-/// A port that a container says it listens at.
+/// A declared container port.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ContainerPort {
-    /// Name, empty where it has none.
+    /// Port name, or empty.
     pub name: Text,
-    /// Number.
+    /// Port number.
     pub number: u32,
     /// `TCP`, `UDP` or `SCTP`.
     pub protocol: Text,
 }
 
 impl Template {
-    /// What the spec of a pod or of a template says, with the defaults of the API.
+    /// Reads the spec of a pod or pod template, applying API defaults.
     pub(super) fn read(value: &Value, words: &mut Words) -> Self {
         let containers = list(value, "/spec/containers");
         let names = containers.iter().map(|it| words.text(text(it, "/name")));
@@ -66,7 +66,7 @@ impl Template {
     }
 }
 
-/// What the containers and ports of exporters are called: nobody but a monitor talks to them.
+/// Name fragments of exporter containers and ports, which only monitoring connects to.
 const EXPORTERS: &[&str] = &["metrics", "exporter", "prom"];
 
 fn exports(value: &Value) -> bool {
@@ -78,7 +78,7 @@ fn ports(container: &Value) -> &[Value] {
 }
 
 impl ContainerPort {
-    /// A port of a container; `None` where it has no number.
+    /// Reads a container port. Returns `None` if it has no number.
     pub(super) fn read(port: &Value, words: &mut Words) -> Option<Self> {
         Some(Self {
             name: words.text(text(port, "/name")),

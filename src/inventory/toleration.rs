@@ -1,11 +1,11 @@
-//! Which taints a pod puts up with for as long as they last.
+//! Tolerations that let a pod stay on a tainted node indefinitely.
 
 use serde_json::Value;
 
 use super::lenient::{is_set, list, text};
 use crate::fault::{EXPELLING, Taint};
 
-/// A toleration of taints that take pods away, without an end. What is absent stands for any.
+/// A toleration of `NoExecute` taints without a time limit. An absent key or value matches any.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Toleration {
     key: Option<String>,
@@ -13,7 +13,8 @@ pub struct Toleration {
 }
 
 impl Toleration {
-    /// Those of a pod. One that ends, or compares numbers, is none that could be counted on.
+    /// Reads the tolerations of a pod. Those with a time limit or a numeric comparison cannot be
+    /// relied on and are ignored.
     pub(super) fn all_of(pod: &Value) -> Vec<Self> {
         let all = list(pod, "/spec/tolerations").iter();
         all.filter_map(Self::read).collect()
@@ -25,7 +26,7 @@ impl Toleration {
         let ends = is_set(toleration, "/tolerationSeconds");
         let value = match text(toleration, "/operator") {
             "Exists" => Some(None),
-            // Without a key only `Exists` is a toleration.
+            // An empty key is valid only with `Exists`.
             "" | "Equal" if !key.is_empty() => Some(Some(value.to_owned())),
             _ => None,
         };
@@ -36,7 +37,7 @@ impl Toleration {
         })
     }
 
-    /// Whether it covers this taint.
+    /// Whether it tolerates this taint.
     pub(super) fn covers(&self, taint: &Taint) -> bool {
         let same = |own: &Option<String>, other: &str| own.as_ref().is_none_or(|it| it == other);
         same(&self.key, &taint.key) && same(&self.value, &taint.value)

@@ -1,4 +1,4 @@
-//! What NetworkPolicies let through between pods.
+//! Evaluates which traffic NetworkPolicies allow between pods.
 
 use super::service::Block;
 use super::{ContainerPort, Inventory, Namespace, Pod, PodId, View};
@@ -8,16 +8,16 @@ use crate::fault::{
 use crate::object::place;
 use crate::selector::LabelSelector;
 
-/// A direction, as the pod sees it that a policy selects.
+/// Traffic direction, as seen from the pod that a policy selects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
-    /// Others come to it.
+    /// Incoming traffic.
     Ingress,
-    /// It goes to others.
+    /// Outgoing traffic.
     Egress,
 }
 
-/// The NetworkPolicies of one namespace, together: what one of them lets through passes.
+/// The combined NetworkPolicies of one namespace. Traffic passes if any of them allows it.
 #[derive(Debug, Clone)]
 pub struct Traffic<'i> {
     inventory: &'i Inventory,
@@ -25,7 +25,7 @@ pub struct Traffic<'i> {
 }
 
 impl<'i> Traffic<'i> {
-    /// The traffic under these policies, which are of one namespace.
+    /// Combines policies, which must be in one namespace.
     pub fn new(
         inventory: &'i Inventory,
         policies: impl Iterator<Item = &'i NetworkPolicy>,
@@ -36,8 +36,8 @@ impl<'i> Traffic<'i> {
         }
     }
 
-    /// The rules for a pod and a direction, each with the policy it is from; `None` where nothing
-    /// governs it, so that everything passes. On the network of a node no policy holds.
+    /// Returns the rules for a pod and direction, each with its policy. Returns `None` if no policy
+    /// applies, so that all traffic is allowed. Policies do not apply to pods with `hostNetwork`.
     #[must_use]
     pub fn rules(&self, side: Side, pod: PodId) -> Option<Vec<(&'i NetworkPolicy, &'i Rule)>> {
         let pod = self.inventory.pod(pod);
@@ -56,7 +56,7 @@ impl<'i> Traffic<'i> {
         found
     }
 
-    /// Whether `from` may talk to `to` at this port of it; at any where none is known.
+    /// Whether `from` may connect to this port of `to`, or to any port if it is unknown.
     #[must_use]
     pub fn passes(&self, from: PodId, to: PodId, port: Option<&ContainerPort>) -> bool {
         let lets = |side, own, other| {
@@ -70,7 +70,7 @@ impl<'i> Traffic<'i> {
         lets(Side::Egress, from, to) && lets(Side::Ingress, to, from)
     }
 
-    /// Whether a rule lets another pod through, at some port.
+    /// Whether a rule allows another pod on some port.
     #[must_use]
     pub fn admits(&self, policy: &NetworkPolicy, rule: &Rule, other: PodId) -> bool {
         let pod = self.inventory.pod(other);
@@ -84,7 +84,8 @@ impl<'i> Traffic<'i> {
         rule.peers.is_empty() || rule.peers.iter().any(admits)
     }
 
-    /// Whether this is one of the namespaces; of the policy's own where none are said.
+    /// Whether a namespace matches the selector. Without a selector, only the policy's own
+    /// namespace does.
     fn is_there(
         &self,
         policy: &NetworkPolicy,
@@ -97,7 +98,7 @@ impl<'i> Traffic<'i> {
         })
     }
 
-    /// Whether a peer is any of the pods that fit, as far as it names pods.
+    /// Whether a peer selects any pod that satisfies the predicate. IP blocks select none.
     #[must_use]
     pub fn is_any(
         &self,
@@ -111,7 +112,7 @@ impl<'i> Traffic<'i> {
         if pods.is_empty() {
             let names = self.inventory.namespaces().map(|it| it.0);
             let mut near = names.filter(|name| self.is_there(policy, namespaces.as_ref(), name));
-            // Most pods are somebody: the first that fits is soon found.
+            // Most pods satisfy the predicate, so the search ends early.
             return near.any(|name| self.inventory.placed.index.span(name).map(PodId).any(&fits));
         }
         let namespaces = match namespaces {
@@ -134,7 +135,7 @@ impl<'i> Traffic<'i> {
 }
 
 impl Rule {
-    /// Whether it is about this port of a container; about any where none is known.
+    /// Whether the rule applies to this container port. An unknown port always matches.
     #[must_use]
     pub fn fits(&self, port: Option<&ContainerPort>) -> bool {
         let Some(port) = port else {
@@ -159,7 +160,7 @@ fn governed(policy: &NetworkPolicy, side: Side) -> Option<&Vec<Rule>> {
     }
 }
 
-/// Whether a pod's address is in a block. One that is not known may be.
+/// Whether a pod's IP is in a block. An unknown IP counts as a match.
 fn is_within(pod: &Pod, within: &str, except: &[String]) -> bool {
     let Ok(address) = pod.ip.parse() else {
         return true;

@@ -1,4 +1,5 @@
-//! What follows where kinds cannot be listed. An unknown is a worst case, of each kind in its own way.
+//! Effects of kinds that cannot be listed. Missing data counts as the worst case, which depends on
+//! the kind.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -6,7 +7,7 @@ use std::collections::BTreeMap;
 use super::kinds::{self, Kind, Unlisted};
 use super::{Backup, Database};
 
-/// The kinds that are served and cannot be listed, and why.
+/// Served kinds that cannot be listed, with the reasons.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(super) struct Untold {
     kinds: BTreeMap<(String, String), String>,
@@ -21,28 +22,28 @@ impl Untold {
         }
     }
 
-    /// The kinds that cannot be listed, and why.
+    /// Returns the kinds that cannot be listed, with the reasons.
     pub(super) fn kinds(&self) -> &BTreeMap<(String, String), String> {
         &self.kinds
     }
 
-    /// Why the objects of a kind cannot be known.
+    /// Returns the reason if a kind cannot be listed.
     pub(super) fn why(&self, (group, kind): (&str, &str)) -> Option<&str> {
         let why = self.kinds.get(&(group.to_owned(), kind.to_owned()));
         why.map(String::as_str)
     }
 
-    /// Why nothing can be bounded, where something is missing without which that is so.
+    /// Returns the reason if no fault can be bounded because a required kind cannot be listed.
     pub(super) fn unbounded(&self) -> Option<String> {
         self.phrase(Unlisted::Unbounded)
     }
 
-    /// Why no budget is known.
+    /// Returns the reason if PodDisruptionBudgets are unknown.
     pub(super) fn budgets(&self) -> Option<String> {
         self.phrase(Unlisted::Budgets)
     }
 
-    /// Why no account's rights are known.
+    /// Returns the reason if RBAC permissions are unknown.
     pub(super) fn rights(&self) -> Option<String> {
         self.phrase(Unlisted::Rights)
     }
@@ -57,16 +58,17 @@ impl Untold {
     }
 }
 
-/// What is missing, why, and the right that it takes.
+/// Describes which kind cannot be listed, why, and which permissions that requires.
 fn sentence((group, kind): (&str, &str), why: &str) -> String {
     let of = if group.is_empty() { "" } else { " of " };
     format!(
-        "the objects of kind {kind}{of}{group} cannot be listed ({why}); it takes the rights to \
-         list and to watch them"
+        "kind {kind}{of}{group} cannot be listed ({why}); RBAC permissions to list and watch it \
+         are required"
     )
 }
 
-/// Looks at what is asked for, so that nothing is concluded from the absence of what is not known.
+/// Tracks lookups of kinds that cannot be listed, so that missing objects are not taken to be
+/// absent.
 #[derive(Debug, Default)]
 pub(super) struct Missed<'u> {
     untold: Option<&'u Untold>,
@@ -81,14 +83,14 @@ impl<'u> Missed<'u> {
         }
     }
 
-    /// Objects of this kind are asked for.
+    /// Records a lookup of this kind.
     pub(super) fn asked(&self, kind: Kind) {
         if self.why(kind).is_some() {
             self.last.set(Some(kind));
         }
     }
 
-    /// What was asked for since the last time and is not known.
+    /// Returns a message if a kind that cannot be listed was looked up since the last call.
     pub(super) fn take(&self) -> Option<String> {
         let kind = self.last.take()?;
         Some(sentence(kind.pair(), self.why(kind)?))
@@ -101,12 +103,13 @@ impl<'u> Missed<'u> {
     }
 }
 
-/// What is left of what is known of a database whose records are not: no backup, no idle hour.
+/// Resets a database whose backup and operation records cannot be listed to the worst case: no
+/// known backup, and always busy.
 pub(super) fn forget_records(database: &mut Database, why: &str) {
     database.backup = Backup::Unknown(why.to_owned());
     database.point_in_time = None;
     database.restored = None;
     database.busy.get_or_insert_with(|| why.to_owned());
-    // A schedule that cannot be read closes every window that is made of it.
+    // A schedule that cannot be parsed closes every window that is derived from it.
     database.backup_schedules.push((why.to_owned(), None));
 }

@@ -1,4 +1,4 @@
-//! Which kinds a decision depends on.
+//! The kinds that verdicts depend on.
 
 use super::kinds::ROWS;
 use crate::fault;
@@ -13,43 +13,43 @@ const BUILT_IN: &[&str] = &[
     "rbac.authorization.k8s.io",
 ];
 
-/// A kind that a decision depends on.
+/// A kind that verdicts depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Watched {
     /// API group, empty for the core group.
     pub group: &'static str,
-    /// Kind; `*` for every kind of the group that is not listed beside it.
+    /// Kind; `*` matches every kind of the group that has no entry of its own.
     pub kind: &'static str,
-    /// What it is for, a phrase.
+    /// Phrase that explains why it is watched.
     pub why: &'static str,
 }
 
 impl Watched {
-    /// Whether every cluster serves it. Others are there where somebody installed them.
+    /// Whether every cluster serves it. Other kinds exist only if their CRDs are installed.
     #[must_use]
     pub fn is_built_in(&self) -> bool {
         BUILT_IN.contains(&self.group)
     }
 }
 
-/// Every kind that is to be watched where it is served, each once, by group and kind.
+/// Returns the kinds to watch if they are served, deduplicated and sorted by group and kind.
 #[must_use]
 pub fn watches() -> Vec<Watched> {
     let rows = ROWS.iter().map(|row| (row.kind.pair(), row.why));
-    let chaos = fault::live_kinds().map(|kind| (kind, "it may be chaos that is live"));
-    let around = fault::Surroundings::kinds().map(|kind| (kind, "chaos objects refer to it"));
+    let chaos = fault::live_kinds().map(|kind| (kind, "may be live chaos"));
+    let around = fault::Surroundings::kinds().map(|kind| (kind, "referenced by chaos objects"));
     let mut all: Vec<Watched> = rows
         .chain(chaos)
         .chain(around)
         .map(|((group, kind), why)| Watched { group, kind, why })
         .collect();
-    // The first reason stays.
+    // The sort is stable, so the first reason is retained.
     all.sort_by_key(|it| (it.group, it.kind));
     all.dedup_by_key(|it| (it.group, it.kind));
     all
 }
 
-/// API group and kind of everything that is to be watched where it is served, each once.
+/// Returns the API group and kind of each kind to watch if it is served, without duplicates.
 pub fn watched() -> impl Iterator<Item = (&'static str, &'static str)> {
     watches().into_iter().map(|it| (it.group, it.kind))
 }

@@ -1,7 +1,7 @@
-//! Texts, labels and other parts that many objects have in common, each kept once.
+//! Interning of strings, labels and other data that many objects share.
 //!
-//! Ten thousand pods say the same few things: what their template says, where they are, whose they
-//! are. What two objects have in common is one allocation that both point to.
+//! Ten thousand pods repeat the same few values: their template, their location and their owner.
+//! Each distinct value is allocated once.
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, HashSet};
@@ -16,12 +16,12 @@ use super::Owner;
 use super::template::Template;
 use crate::selector::Labelled;
 
-/// A text that others may share.
+/// An immutable, reference-counted string.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Text(ArcStr);
 
 impl Text {
-    /// The text.
+    /// Returns the string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -90,25 +90,25 @@ impl PartialEq<Text> for String {
     }
 }
 
-/// Labels or annotations, by key.
+/// Labels or annotations, sorted by key.
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct Labels(Arc<[(Text, Text)]>);
 
 impl Labels {
-    /// The value of a key.
+    /// Returns the value of a key.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&str> {
         let at = self.0.binary_search_by(|(own, _)| own.as_str().cmp(key));
         at.ok().and_then(|at| Some(self.0.get(at)?.1.as_str()))
     }
 
-    /// Whether there is such a key.
+    /// Whether the key is present.
     #[must_use]
     pub fn contains_key(&self, key: &str) -> bool {
         self.get(key).is_some()
     }
 
-    /// Keys and values, by key.
+    /// Returns the keys and values, sorted by key.
     #[must_use]
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
         self.0
@@ -116,12 +116,12 @@ impl Labels {
             .map(|(key, value)| (key.as_str(), value.as_str()))
     }
 
-    /// Keys and values as they are shared.
+    /// Returns the interned keys and values.
     pub(super) fn shared(&self) -> &[(Text, Text)] {
         &self.0
     }
 
-    /// These, with this value for a key.
+    /// Returns a copy with the key set to this value.
     pub(super) fn with(&self, key: &str, value: &str) -> Self {
         let others = self.0.iter().filter(|(own, _)| own != key).cloned();
         let mut all: Vec<(Text, Text)> = others.collect();
@@ -143,18 +143,18 @@ impl Labelled for Labels {
     }
 }
 
-/// What is kept once. What nothing else points to any more is forgotten from time to time.
+/// Pools of interned values. Unreferenced entries are removed periodically.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Words {
     texts: HashSet<Text>,
     labels: HashSet<Labels>,
     owners: HashSet<Arc<Owner>>,
     templates: HashSet<Arc<Template>>,
-    /// How many texts there may be before the next look at which are still wanted.
+    /// Number of strings above which the next garbage collection runs.
     due: usize,
 }
 
-/// Fewer texts than this are never looked through.
+/// Number of strings up to which garbage collection is skipped.
 const FEW: usize = 4096;
 
 impl Words {
@@ -185,7 +185,7 @@ impl Words {
         once(&mut self.templates, Arc::new(template))
     }
 
-    /// Shares from now on what others shared among themselves.
+    /// Merges the pools of another interner into this one.
     pub(super) fn absorb(&mut self, others: Self) {
         self.texts.extend(others.texts);
         self.labels.extend(others.labels);
@@ -193,7 +193,7 @@ impl Words {
         self.templates.extend(others.templates);
     }
 
-    /// Forgets what nobody else has any more, when that may be half of it.
+    /// Removes unreferenced entries once they may make up half of the pool.
     pub(super) fn tidy(&mut self) {
         if self.texts.len() <= self.due.max(FEW) {
             return;

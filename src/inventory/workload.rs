@@ -1,4 +1,4 @@
-//! Workloads: what pods belong to when they belong to no database.
+//! Workloads, which group the pods that belong to no database.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,41 +13,41 @@ use super::world::{World, namespace};
 use super::{Group, Owner, Pod, PodId, narrow};
 use crate::object::Object;
 
-/// Owners that stand for their own owner.
+/// Intermediate owners, which are replaced by their own owner.
 pub(super) const BETWEEN: [&str; 2] = ["ReplicaSet", "ReplicationController"];
 
-/// The labels that tell the owner of a ReplicaSet which is not in the inventory: its name is the
-/// owner's, followed by the label's value.
+/// Labels that identify the owner of a ReplicaSet that is not in the inventory. The ReplicaSet's
+/// name is the owner's name followed by the label's value.
 const HASHES: [(&str, &str, &str); 2] = [
     ("pod-template-hash", "apps", "Deployment"),
     ("rollouts-pod-template-hash", "argoproj.io", "Rollout"),
 ];
 
-/// What makes pods, as far as a decision needs it.
+/// Workload data that verdicts need.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(super) struct Workload {
     pub(super) namespace: Text,
     pub(super) name: Text,
     pub(super) labels: Labels,
     pub(super) annotations: Labels,
-    /// Who controls it.
+    /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
-    /// What its pods are made from.
+    /// Pod template.
     pub(super) template: Option<Arc<Facts>>,
-    /// How many pods it asks for; `None` where it does not say.
+    /// Desired number of pods, if specified.
     pub(super) asked: Option<u32>,
     /// `spec.replicas`.
     pub(super) replicas: Option<u32>,
-    /// The number of its first pod, where pods are numbered.
+    /// Ordinal of its first pod, if its pods have ordinals.
     pub(super) first: u32,
-    /// Whether it is told to make no pods for now.
+    /// `spec.suspend`.
     pub(super) suspended: bool,
-    /// The names of the claims that it makes for each pod.
+    /// Names of its `volumeClaimTemplates`.
     pub(super) claims: Arc<[Text]>,
     pub(super) created: Option<Timestamp>,
     /// Whether it is being deleted.
     pub(super) leaves: bool,
-    /// How many of its pods are of its newest revision, where some are not.
+    /// Number of updated pods and of all pods, during a rollout.
     pub(super) rollout: Option<(u32, u32)>,
 }
 
@@ -75,13 +75,12 @@ impl Workload {
         }
     }
 
-    /// A label, or the annotation of that key before it.
+    /// Returns the annotation with this key, or else the label.
     pub(super) fn mark(&self, key: &str) -> Option<&str> {
         self.annotations.get(key).or_else(|| self.labels.get(key))
     }
 
-    /// Whether its pods say by themselves whose they are, and nothing else is known of it: it
-    /// stands between them and its owner.
+    /// Whether it is only an intermediate owner whose own owner can be inferred from its pods.
     pub(super) fn is_told_by_its_pods(&self, name: &str) -> bool {
         let (Some(owner), Some(template)) = (&self.controller, &self.template) else {
             return false;
@@ -90,14 +89,14 @@ impl Workload {
     }
 }
 
-/// The annotations of our own: of a workload no others are asked for.
+/// Returns firebreak's own annotations. No other workload annotations are used.
 fn marks(workload: &Value) -> BTreeMap<&str, &str> {
     let mut annotations = texts(workload, "/metadata/annotations");
     annotations.retain(|key, _| key.starts_with(OWN));
     annotations
 }
 
-/// How the annotations begin that users put on their objects for us.
+/// Prefix of the annotations that users set for firebreak.
 pub(super) const OWN: &str = "firebreak.dev/";
 
 fn rollout(workload: &Value) -> Option<(u32, u32)> {
@@ -107,7 +106,7 @@ fn rollout(workload: &Value) -> Option<(u32, u32)> {
     (updated < pods && revision("update") != revision("current")).then_some((updated, pods))
 }
 
-/// Who controls an object, as it says itself.
+/// Returns the controller in an object's `ownerReferences`.
 pub(super) fn controller(object: &Object) -> Option<Owner> {
     let owners = list(object.value(), "/metadata/ownerReferences").iter();
     let mut controllers = owners.filter(|owner| truth(owner, "/controller"));
@@ -120,8 +119,8 @@ pub(super) fn controller(object: &Object) -> Option<Owner> {
     })
 }
 
-/// The workload a recorded pod belongs to: its controller, or the controller of a ReplicaSet or
-/// ReplicationController in its place. A static pod belongs to none: that its node controls it says where it runs.
+/// Returns the workload of a recorded pod: its controller, or the controller of its ReplicaSet or
+/// ReplicationController. A static pod has none: its Node owner only indicates where it runs.
 pub(super) fn owner(world: &World<'_>, pod: &Facts) -> Option<Arc<Owner>> {
     let owner = pod.controller.as_ref().filter(|it| it.kind != "Node")?;
     if !BETWEEN.contains(&owner.kind.as_str()) {
@@ -134,7 +133,7 @@ pub(super) fn owner(world: &World<'_>, pod: &Facts) -> Option<Arc<Owner>> {
     above.as_ref().or(Some(owner)).map(Arc::clone)
 }
 
-/// The owner of an owner that is not in the inventory, by the labels of its pods.
+/// Infers the owner of an intermediate owner that is not in the inventory from its pods' labels.
 pub(super) fn guess(labels: &Labels, between: &str) -> Option<Owner> {
     let above = |(label, api_group, kind): &(&str, &str, &str)| {
         let name = between.strip_suffix(labels.get(label)?)?;
@@ -147,7 +146,7 @@ pub(super) fn guess(labels: &Labels, between: &str) -> Option<Owner> {
     HASHES.iter().find_map(above)
 }
 
-/// How many pods the object of a workload asks for; `None` where it does not say.
+/// Returns the desired number of pods of a workload object, if specified.
 fn asked(workload: &Value, kind: &str) -> Option<u32> {
     match kind {
         "DaemonSet" => count(workload, "/status/desiredNumberScheduled"),
@@ -159,13 +158,14 @@ fn asked(workload: &Value, kind: &str) -> Option<u32> {
     }
 }
 
-/// How many pods a workload should have: what it asks for, else how many there are.
+/// Returns the desired size of a workload, or else its current number of pods.
 pub(super) fn size(world: &World<'_>, place: &str, owner: &Owner, present: usize) -> u32 {
     let asked = world.workload(place, owner).and_then(|it| it.asked);
     asked.unwrap_or_else(|| narrow(present))
 }
 
-/// The workloads of the pods that no database claims, with every pod of each, finished or not.
+/// Groups the pods that belong to no database by workload. Each group comes with all its pods,
+/// including finished ones.
 pub(super) fn groups(
     world: &World<'_>,
     pods: &[Pod],

@@ -1,4 +1,4 @@
-//! The objects an inventory is made of, by kind, namespace and name.
+//! Lookup of the objects that an inventory is built from, by kind, namespace and name.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,12 +11,13 @@ use super::workload::Workload;
 use super::{Origin, Owner};
 use crate::object::{Object, place};
 
-/// The objects an inventory is made of. Of two with the same name, the later one counts.
+/// The objects that an inventory is built from. Of two objects with the same name, the later one
+/// wins.
 pub(super) struct World<'a> {
     pub(super) store: &'a Store,
-    /// Where they come from.
+    /// Source of the objects.
     pub(super) origin: Origin,
-    /// What is asked for and not known.
+    /// Lookups of kinds that cannot be listed.
     pub(super) missed: Missed<'a>,
 }
 
@@ -29,13 +30,13 @@ impl<'a> World<'a> {
         }
     }
 
-    /// Every object of a kind, by namespace and name.
+    /// Returns all objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.missed.asked(kind);
         self.store.all(kind.pair()).map(Arc::as_ref)
     }
 
-    /// Every object of a kind in one namespace, by name.
+    /// Returns the objects of a kind in one namespace, sorted by name.
     pub(super) fn within(
         &self,
         kind: Kind,
@@ -46,35 +47,35 @@ impl<'a> World<'a> {
         objects.map(Arc::as_ref)
     }
 
-    /// The object of this kind with this namespace and name.
+    /// Looks up an object by kind, namespace and name.
     pub(super) fn find(&self, kind: Kind, place: &str, name: &str) -> Option<&'a Object> {
         let found = self.of(kind)?.get(place)?.get(name);
         found.map(Arc::as_ref)
     }
 
-    /// Every pod, by namespace and name.
+    /// Returns all pods, sorted by namespace and name.
     pub(super) fn pods(&self) -> impl Iterator<Item = &'a Arc<Facts>> + use<'a> {
         self.store.pods.values().flat_map(BTreeMap::values)
     }
 
-    /// The pods of a namespace, by name.
+    /// Returns the pods of a namespace, sorted by name.
     pub(super) fn pods_in(&self, place: &str) -> impl Iterator<Item = &'a Arc<Facts>> + use<'a> {
         let names = self.store.pods.get(place);
         names.into_iter().flat_map(BTreeMap::values)
     }
 
-    /// A pod.
+    /// Looks up a pod by namespace and name.
     pub(super) fn pod(&self, place: &str, name: &str) -> Option<&'a Arc<Facts>> {
         self.store.pods.get(place)?.get(name)
     }
 
-    /// Every workload of a kind, by namespace and name.
+    /// Returns all workloads of a kind, sorted by namespace and name.
     pub(super) fn workloads(&self, kind: Kind) -> impl Iterator<Item = &'a Workload> + use<'a> {
         let places = self.workloads_of(kind.pair()).into_iter();
         places.flat_map(BTreeMap::values).flat_map(BTreeMap::values)
     }
 
-    /// The workload that pods of a namespace say is theirs.
+    /// Looks up the workload that an owner reference in this namespace points to.
     pub(super) fn workload(&self, place: &str, owner: &Owner) -> Option<&'a Workload> {
         let places = self.workloads_of(owner.resource())?;
         places.get(place)?.get(owner.name.as_str())
@@ -90,7 +91,7 @@ impl<'a> World<'a> {
     }
 }
 
-/// The namespace of an object, as `kubectl` would put it.
+/// Returns the namespace of an object, defaulted as by `kubectl`.
 pub(super) fn namespace(object: &Object) -> &str {
     place(&object.reference().namespace)
 }

@@ -1,9 +1,9 @@
-//! Which write of a chaos object is known. Its name tells neither whether it is another object of that name, nor
-//! whether it is what it was before a change.
+//! Identifies the cached version of a chaos object. The name alone does not reveal that the object
+//! was recreated or updated.
 
 use crate::object::Object;
 
-/// A write of an object, as far as the API server has told it.
+/// UID and `resourceVersion` of an object, as far as the API server has set them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Written {
     uid: Option<String>,
@@ -11,7 +11,8 @@ pub struct Written {
 }
 
 impl Written {
-    /// The write that made an object what it is; `None` where it says nothing of it.
+    /// Reads the version of an object. Returns `None` if it has neither a UID nor a
+    /// `resourceVersion`.
     pub(super) fn of(object: &Object) -> Option<Self> {
         let uid = object.uid().map(str::to_owned);
         let version = version(object);
@@ -19,8 +20,9 @@ impl Written {
         told.then_some(Self { uid, version })
     }
 
-    /// Whether it comes before that of an object as it was admitted: it is of another object, or no later than the
-    /// version that a change says it takes the place of. What is created says none.
+    /// Whether this version predates an admitted object: it has a different UID, or is no later
+    /// than the `resourceVersion` that an update replaces. A create request has no
+    /// `resourceVersion`.
     pub(super) fn is_before(&self, admitted: &Object) -> bool {
         let uids = self.uid.as_deref().zip(admitted.uid());
         let versions = self.version.zip(version(admitted));
@@ -29,7 +31,7 @@ impl Written {
     }
 }
 
-/// Versions are numbers that grow.
+/// Parses `resourceVersion`, which is treated as an increasing number.
 fn version(object: &Object) -> Option<u64> {
     let version = object.at(&["metadata", "resourceVersion"])?;
     version.as_str()?.parse().ok()

@@ -1,4 +1,4 @@
-//! One expression, asked by hand.
+//! Evaluates a single ad hoc expression.
 
 use serde_json::Value as Json;
 
@@ -7,7 +7,7 @@ use super::run::STEPS_OF_A_RULE;
 use super::shapes::environment;
 use crate::cel::{Answer, Budget, Failure, Program, Scope, to_json};
 
-/// An expression that may be asked of any number of cases.
+/// A compiled expression that can be evaluated against any number of cases.
 #[derive(Debug)]
 pub struct Question(Program);
 
@@ -15,16 +15,18 @@ impl Question {
     /// Compiles an expression.
     ///
     /// # Errors
-    /// Why it does not compile, with its place in it.
+    ///
+    /// Returns the compile error and its position in the expression.
     pub fn read(expression: &str) -> Result<Self, String> {
         let program = environment().compile(expression);
         program.map(Self).map_err(|refusal| refusal.to_string())
     }
 
-    /// Its value, as JSON.
+    /// Evaluates the expression and returns its value as JSON.
     ///
     /// # Errors
-    /// Why it has none.
+    ///
+    /// Returns the evaluation error.
     pub fn answer(&self, facts: &Facts<'_>) -> Result<Json, String> {
         let Self(program) = self;
         let mut budget = Budget::new(STEPS_OF_A_RULE);
@@ -40,20 +42,21 @@ impl Question {
     }
 }
 
-/// The value of an expression, as JSON.
+/// Compiles and evaluates an expression, and returns its value as JSON.
 ///
 /// # Errors
-/// Why it does not compile, with its place in it, or why it has no value.
+///
+/// Returns the compile error with its position, or the evaluation error.
 pub fn ask(expression: &str, facts: &Facts<'_>) -> Result<Json, String> {
     Question::read(expression)?.answer(facts)
 }
 
-/// The variables that every policy has.
+/// Scope with only the built-in variables.
 struct Alone<'a, 'c>(&'a Facts<'c>);
 
 impl<'a> Scope<'a> for Alone<'a, '_> {
     fn variable(&self, slot: usize, _: &mut Budget) -> Answer<'a> {
-        let missing = || Err(Failure::Wrong("there is no such variable".into()));
+        let missing = || Err(Failure::Wrong("undeclared variable".into()));
         self.0.value(slot).unwrap_or_else(missing)
     }
 }

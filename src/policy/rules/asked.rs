@@ -1,4 +1,4 @@
-//! `request`: who asks for what, as a ValidatingAdmissionPolicy has it.
+//! The CEL variable `request`: the admission request, as in a ValidatingAdmissionPolicy.
 
 use super::record::{items, record, some_text, text, truth, view};
 use crate::cel::Value;
@@ -6,7 +6,7 @@ use crate::object::ObjectRef;
 use crate::request::{Operation, Request, ResourceRef, User};
 
 record! {
-    /// A kind: API group, version and kind.
+    /// API group, version and kind of an object.
     KIND = "GroupVersionKind" of ObjectRef {
         "group": "string", |it| text(&it.group),
             "API group, empty for the core group.", "request.kind.group == 'chaos-mesh.org'";
@@ -18,7 +18,7 @@ record! {
 }
 
 record! {
-    /// A resource: API group, version and the word of the path.
+    /// API group, version and name of a resource.
     RESOURCE = "GroupVersionResource" of ResourceRef {
         "group": "string", |it| text(&it.group),
             "API group, empty for the core group.",
@@ -26,66 +26,66 @@ record! {
         "version": "string", |it| text(&it.version),
             "API version.", "!has(request.resource) || request.resource.version != 'v1'";
         "resource": "string", |it| text(&it.resource),
-            "The word of the path.",
+            "Resource name, as in the URL path.",
             "!has(request.resource) || request.resource.resource != 'kernelchaos'";
     }
 }
 
 record! {
-    /// Who asks.
+    /// The user who sent the request.
     USER = "UserInfo" of User {
         "username": "string", |it| text(&it.name),
-            "Name; empty where `check` is not told who asks.",
+            "Username; empty if `check` is run without a user.",
             "!request.userInfo.username.startsWith('system:serviceaccount:sandbox:')";
         "uid": "string", |it| some_text(&it.uid),
-            "The account's uid, where the API server tells it.",
+            "UID of the user, if the API server provides it.",
             "request.userInfo.?uid.orValue('') != '0'";
         "groups": "list(string)", |it| items(&it.groups),
             "Groups.", "!('interns' in request.userInfo.groups)";
         "extra": "map(string, list(string))",
             |it| (!it.extra.is_empty()).then(|| view(&it.extra)).flatten(),
-            "What the authenticator adds, where it adds anything.",
+            "Additional information from the authenticator, if any.",
             "!('scopes' in request.userInfo.?extra.orValue({}))";
     }
 }
 
 record! {
-    /// The request.
+    /// The admission request.
     REQUEST = "AdmissionRequest" of Request {
         "kind": "GroupVersionKind", |it| view(&it.target),
-            "The kind of the object.", "request.kind.kind == 'PodChaos'";
+            "Kind of the object.", "request.kind.kind == 'PodChaos'";
         "resource": "GroupVersionResource", |it| it.wording.resource.as_ref().and_then(|it| view(it)),
-            "The resource; absent in `check`, which is given no path.",
+            "Requested resource; absent in `check`, which has no request path.",
             "!has(request.resource) || request.resource.resource == 'podchaos'";
         "subResource": "string", |it| some_text(&it.subresource),
-            "The subresource; absent for the object itself.",
+            "Requested subresource; absent for the main resource.",
             "!has(request.subResource) || request.subResource == 'eviction'";
         "requestKind": "GroupVersionKind",
             |it| view(it.wording.request_kind.as_ref().unwrap_or(&it.target)),
-            "The kind that was asked for, before it was converted.",
+            "Kind in the original request, before conversion.",
             "request.requestKind.kind == request.kind.kind";
         "requestResource": "GroupVersionResource",
             |it| it.wording.request_resource.as_ref().and_then(|it| view(it)),
-            "The resource that was asked for, before it was converted; absent in `check`.",
+            "Resource in the original request, before conversion; absent in `check`.",
             "!has(request.requestResource) || request.requestResource.version == 'v1alpha1'";
         "requestSubResource": "string", |it| some_text(&it.wording.request_subresource),
-            "The subresource that was asked for; absent for the object itself.",
+            "Subresource in the original request; absent for the main resource.",
             "!has(request.requestSubResource)";
         "name": "string", |it| some_text(&it.target.name),
-            "The object's name; absent while `generateName` has not been resolved.",
+            "Name of the object; absent until `generateName` is resolved.",
             "!has(request.name) || request.name.startsWith('drill-')";
         "namespace": "string", |it| some_text(&it.target.namespace),
-            "The object's namespace; absent for what is cluster-scoped.",
+            "Namespace of the object; absent for cluster-scoped objects.",
             "!has(request.namespace) || request.namespace == 'chaos-testing'";
         "operation": "string", |it| text(operation(it.operation)),
             "`CREATE`, `UPDATE`, `DELETE` or `CONNECT`.", "request.operation == 'CREATE'";
         "userInfo": "UserInfo", |it| view(&it.user),
-            "Who asks.", "request.userInfo.username != 'intern'";
+            "The user who sent the request.", "request.userInfo.username != 'intern'";
         "dryRun": "bool", |it| truth(it.dry_run),
-            "Whether nothing will be stored.", "!request.dryRun";
+            "True for a dry run, which persists nothing.", "!request.dryRun";
         "options": "dyn",
             |it| (!it.wording.options.is_null()).then(|| Value::of(&it.wording.options)),
-            "The options of the operation; absent in `check`.",
+            "Options of the operation; absent in `check`.",
             "!has(request.options) || !has(request.options.fieldManager)";
     }
 }

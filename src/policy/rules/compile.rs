@@ -1,4 +1,4 @@
-//! From the expressions that a user writes to programs that can be held against a case.
+//! Compiles the expressions of a policy into programs that can be evaluated against a case.
 
 use super::shapes::environment;
 use super::words::{IDENTIFIER, NAME, REASON, Spelling};
@@ -6,50 +6,52 @@ use crate::cel::{Environment, Program, Type};
 use crate::object::Unreadable;
 use crate::policy::spec::{BlastRadiusPolicySpec, ConditionSpec, RuleSpec, VariableSpec};
 
-/// How many variables, rules or conditions a policy may have.
+/// Maximum number of variables, of rules, and of conditions in a policy.
 const MOST: usize = 64;
 
-/// The longest message, in bytes.
+/// Maximum length of a message, in bytes.
 const LONGEST_MESSAGE: usize = 1024;
 
-/// What an object has for Kubernetes and not for us. To say that it is not there would be another answer.
+/// Field that Kubernetes exposes to expressions but firebreak does not. Treating it as absent would
+/// give a different result, so expressions that mention it are rejected.
 const UNREAD: &str = "managedFields";
 
-/// The expressions of one policy, compiled.
+/// The compiled expressions of one policy.
 #[derive(Debug, Default)]
 pub(in crate::policy) struct Rules {
-    /// The policy is not asked unless they hold.
+    /// Match conditions. The policy applies only if all are true.
     pub(super) conditions: Vec<Named>,
-    /// The policy's own variables; each may read those before it.
+    /// The policy's own variables. Each may read the preceding ones.
     pub(super) variables: Vec<Named>,
-    /// What must hold.
+    /// Rules that must evaluate to true.
     pub(super) musts: Vec<Rule>,
 }
 
-/// A program with a name.
+/// A named program.
 #[derive(Debug)]
 pub(super) struct Named {
     pub(super) name: String,
     pub(super) program: Program,
 }
 
-/// A rule.
+/// A compiled rule.
 #[derive(Debug)]
 pub(super) struct Rule {
     pub(super) name: String,
     pub(super) program: Program,
     pub(super) message: Option<String>,
-    /// The program that gives the message.
+    /// Compiled `messageExpression`.
     pub(super) teller: Option<Program>,
-    /// The word that the policy gives for it.
+    /// Custom reason that the policy specifies for a violation.
     pub(super) reason: Option<String>,
 }
 
 impl Rules {
-    /// The expressions of a policy.
+    /// Compiles the expressions of a policy.
     ///
     /// # Errors
-    /// All that is wrong with them.
+    ///
+    /// Returns every validation and compile error.
     pub(in crate::policy) fn compile(
         written: &BlastRadiusPolicySpec,
     ) -> Result<Self, Vec<Unreadable>> {
@@ -57,7 +59,8 @@ impl Rules {
             environment: environment(),
             problems: Vec::new(),
         };
-        // Conditions come first: they see no variable of the policy, as in Kubernetes.
+        // Conditions are compiled first because, as in Kubernetes, they cannot read the policy's
+        // variables.
         let rules = Self {
             conditions: compiler.conditions(&written.match_conditions),
             variables: compiler.variables(&written.variables),
@@ -71,13 +74,13 @@ impl Rules {
     }
 }
 
-/// Compiles expression after expression, and keeps what is wrong with them.
+/// Compiles expressions one by one and collects their errors.
 struct Compiler {
     environment: Environment,
     problems: Vec<Unreadable>,
 }
 
-/// An expression: the field it stands in, and what it belongs to.
+/// Location of an expression: its field path, and the kind and name of its list entry.
 struct Place<'a> {
     field: String,
     what: &'static str,
@@ -90,13 +93,13 @@ impl Compiler {
         self.problems.push(problem);
     }
 
-    /// Refuses too many of them, and a name that is none or stands in the list before.
+    /// Rejects a list that is too long, and names that are invalid or duplicated.
     fn names(&mut self, list: &str, names: &[&String], spelling: &Spelling) {
         if names.len() > MOST {
             let expected = format!("at most {MOST}");
             self.refuse(
                 list.to_owned(),
-                format!("{} of them", names.len()),
+                format!("{} entries", names.len()),
                 &expected,
             );
         }
@@ -105,11 +108,7 @@ impl Compiler {
             if !(spelling.fits)(name) {
                 self.refuse(field(), format!("{name:?}"), spelling.expected);
             } else if names.iter().take(index).any(|other| other == name) {
-                self.refuse(
-                    field(),
-                    format!("{name:?}, a second time"),
-                    "a name of its own",
-                );
+                self.refuse(field(), format!("duplicate name {name:?}"), "a unique name");
             }
         }
     }
@@ -117,8 +116,7 @@ impl Compiler {
     fn program(&mut self, place: &Place<'_>, source: &str) -> Option<Program> {
         if source.contains(UNREAD) {
             let found = format!("{} {:?} reads {UNREAD}", place.what, place.name);
-            let expected =
-                "an expression without them: they are passed over while an object is read";
+            let expected = "an expression that does not use this field, which is dropped when objects are parsed";
             self.refuse(place.field.clone(), found, expected);
             return None;
         }
@@ -132,7 +130,7 @@ impl Compiler {
         }
     }
 
-    /// A program that gives a value of exactly this type, as Kubernetes asks for.
+    /// Compiles an expression that must return exactly this type, as Kubernetes requires.
     fn typed(
         &mut self,
         place: &Place<'_>,
@@ -144,7 +142,7 @@ impl Compiler {
             return Some(program);
         }
         let found = match program.output() {
-            Type::Dyn => "gives what may be of any type".to_owned(),
+            Type::Dyn => "returns `dyn`".to_owned(),
             Type::Null
             | Type::Bool
             | Type::Int
@@ -160,7 +158,7 @@ impl Compiler {
             | Type::Type(_)
             | Type::Opaque(_)
             | Type::Record(_)
-            | Type::Param(_) => format!("gives `{}`", program.output()),
+            | Type::Param(_) => format!("returns `{}`", program.output()),
         };
         let found = format!("{} {:?} {found}", place.what, place.name);
         self.refuse(place.field.clone(), found, expected);
@@ -198,7 +196,8 @@ impl Compiler {
                 what: "variable",
                 name: &it.name,
             };
-            // What reads a variable that does not compile is not wrong for that.
+            // Declare a placeholder for a variable that does not compile, to avoid follow-on
+            // errors.
             let program = self.program(&place, &it.expression);
             let stand_in = || self.environment.compile("dyn(null)").ok();
             let Some(program) = program.or_else(stand_in) else {
@@ -241,7 +240,7 @@ impl Compiler {
         })
     }
 
-    /// Refuses a reason or a message that is none.
+    /// Rejects an invalid reason or message.
     fn words<'a>(&mut self, place: &impl Fn(&str) -> Place<'a>, written: &RuleSpec) {
         let reason = written.reason.as_deref();
         if let Some(reason) = reason.filter(|it| !(REASON.fits)(it)) {
@@ -253,15 +252,18 @@ impl Compiler {
         }
         let message = written.message.as_deref();
         if let Some(message) = message.filter(|it| !is_message(it)) {
-            let expected = format!("one line of at most {LONGEST_MESSAGE} bytes");
+            let expected = format!("a single line of at most {LONGEST_MESSAGE} bytes");
             self.refuse(place("message").field, format!("{message:?}"), &expected);
         }
     }
 }
 
-const TRUTH: (&Type, &str) = (&Type::Bool, "a bool, such as `value == true` gives");
+const TRUTH: (&Type, &str) = (&Type::Bool, "a bool expression, such as `value == true`");
 
-const TEXT: (&Type, &str) = (&Type::String, "a string, such as `string(value)` gives");
+const TEXT: (&Type, &str) = (
+    &Type::String,
+    "a string expression, such as `string(value)`",
+);
 
 fn is_message(text: &str) -> bool {
     !text.trim().is_empty() && !text.contains(['\n', '\r']) && text.len() <= LONGEST_MESSAGE

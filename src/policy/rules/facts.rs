@@ -1,4 +1,4 @@
-//! What the variables stand for. Nothing is made before a rule reads it, and then once.
+//! Values of the built-in CEL variables. Each is computed once, when a rule first reads it.
 
 use std::sync::OnceLock;
 
@@ -16,7 +16,7 @@ use crate::object::Object;
 use crate::policy::Case;
 use crate::request::Request;
 
-/// What the variables stand for in one case.
+/// Values of the built-in CEL variables for one case.
 #[derive(Debug)]
 pub struct Facts<'c> {
     request: &'c Request,
@@ -29,18 +29,18 @@ pub struct Facts<'c> {
     place: OnceLock<Place<'c>>,
 }
 
-/// A fact, or why it is not known, a phrase.
+/// A value, or a phrase that explains why it is unknown.
 pub type Known<T> = Result<T, String>;
 
 impl<'c> Facts<'c> {
-    /// The facts of a case.
+    /// Creates the inputs for a case.
     #[must_use]
     pub fn of(case: &Case<'c>) -> Self {
         let (experiment, blast) = (Ok(case.experiment), Ok(case.blast));
         Self::new((case.request, case.inventory, case.now), experiment, blast)
     }
 
-    /// The facts of a request in a cluster, of which part may not be known.
+    /// Creates the inputs for a request whose experiment or blast radius may be unknown.
     #[must_use]
     pub fn new(
         (request, inventory, now): (&'c Request, &'c Inventory, Timestamp),
@@ -76,7 +76,7 @@ impl<'c> Facts<'c> {
             Some(object) => Ok(seen(self.place.get_or_init(|| Place::new(object)))),
             None => unknown(
                 "namespaceObject",
-                &format!("there is no Namespace \"{name}\""),
+                &format!("namespace \"{name}\" not found"),
             ),
         }
     }
@@ -98,12 +98,14 @@ impl<'c> Facts<'c> {
 }
 
 fn unknown<'v>(what: &str, why: &str) -> Answer<'v> {
-    Err(Failure::Wrong(format!("{what} is not known: {why}").into()))
+    Err(Failure::Wrong(
+        format!("{what} is unavailable: {why}").into(),
+    ))
 }
 
 macro_rules! variables {
     ($($name:literal: $kind:literal, $get:expr, $says:literal, $example:literal;)+) => {
-        /// What every rule may name, in the order of the slots.
+        /// The built-in variables available to every rule, in slot order.
         pub const VARIABLES: &[Declared] = &[$(Declared {
             name: $name,
             kind: $kind,
@@ -112,7 +114,8 @@ macro_rules! variables {
         }),+];
 
         impl Facts<'_> {
-            /// The value of the variable that is declared in this place; `None` after the last.
+            /// Returns the value of the variable in this slot, or `None` if the slot is not a
+            /// built-in variable.
             pub(super) fn value(&self, slot: usize) -> Option<Answer<'_>> {
                 type Get = for<'v> fn(&'v Facts<'_>) -> Answer<'v>;
                 let values: &[Get] = &[$($get),+];
@@ -124,24 +127,24 @@ macro_rules! variables {
 
 variables! {
     "object": "dyn", |it| Ok(Facts::object(it.request.object.as_ref())),
-        "The object afterwards, without `metadata.managedFields`; `null` where it is deleted.",
+        "The incoming object, without `metadata.managedFields`; `null` for DELETE requests.",
         "object.metadata.?labels.team.orValue('') != ''";
     "oldObject": "dyn", |it| Ok(Facts::object(it.request.old_object.as_ref())),
-        "The object before, without `metadata.managedFields`; `null` where it is created.",
+        "The existing object, without `metadata.managedFields`; `null` for CREATE requests.",
         "oldObject == null || oldObject.spec == object.spec";
     "request": "AdmissionRequest", |it| Ok(seen(it.request)),
-        "Who asks for what, as a ValidatingAdmissionPolicy has it.",
+        "The admission request, as in a ValidatingAdmissionPolicy.",
         "request.operation == 'CREATE'";
     "namespaceObject": "Namespace", |it| it.namespace(),
-        "The namespace of the object; `null` for what is cluster-scoped.",
+        "The Namespace of the object; `null` for cluster-scoped objects.",
         "namespaceObject != null && 'team' in namespaceObject.metadata.?labels.orValue({})";
     "experiment": "Experiment", |it| it.experiment(),
-        "What the chaos object would do, whoever wrote it.",
+        "The faults and targets of the chaos object, in a form that is the same for all tools.",
         "experiment.duration != null";
     "blast": "Blast", |it| it.blast(),
-        "The worst that it can do, measured.",
+        "The blast radius: the computed worst case of the experiment.",
         "blast.hits <= 3";
     "now": "timestamp", |it| Ok(moment(it.now).unwrap_or(Value::Null)),
-        "The instant of the judgement. There is no other clock.",
+        "Time of the verdict. Rules have no other clock.",
         "now.getHours('Europe/Prague') < 16";
 }

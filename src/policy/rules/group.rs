@@ -1,4 +1,4 @@
-//! `blast.groups`: what the worst case leaves of each database and workload.
+//! The CEL field `blast.groups`: the worst case for each database and workload.
 
 use std::sync::OnceLock;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use crate::blast::Impact;
 use crate::inventory::{Backup, Database, Group, Inventory, PodId, Quorum, Writer};
 use crate::policy::limits::age_of;
 
-/// What the worst case leaves of a database or workload.
+/// Worst case for one database or workload.
 #[derive(Debug)]
 pub(super) struct Hurt<'c> {
     impact: &'c Impact,
@@ -22,14 +22,14 @@ pub(super) struct Hurt<'c> {
     members: OnceLock<Vec<Victim<'c>>>,
 }
 
-/// How many members must stay.
+/// Quorum size, and whether it survives the worst case.
 #[derive(Debug)]
 struct Majority {
     needs: u32,
     kept: bool,
 }
 
-/// What is known of a database.
+/// State of a database.
 #[derive(Debug)]
 struct Engine<'c> {
     database: &'c Database,
@@ -38,7 +38,7 @@ struct Engine<'c> {
     backup: Saved<'c>,
 }
 
-/// Its newest backup.
+/// Newest backup of a database.
 #[derive(Debug)]
 struct Saved<'c> {
     backup: &'c Backup,
@@ -80,7 +80,7 @@ impl<'c> Hurt<'c> {
 }
 
 impl Saved<'_> {
-    /// How long ago it finished; `None` where there is none or it cannot be told.
+    /// Returns the time since the backup finished, or `None` if there is none or it is unknown.
     fn age(&self) -> Option<Duration> {
         match self.backup {
             Backup::At(finished) => age_of(*finished, self.now),
@@ -101,7 +101,7 @@ impl Saved<'_> {
 }
 
 impl<'c> Engine<'c> {
-    /// The members that may be writing.
+    /// Returns the names of the members that may be the primary.
     fn writers(&self) -> impl Iterator<Item = &'c str> {
         let (group, inventory) = (self.group, self.inventory);
         let ids: &'c [PodId] = match &self.database.writer {
@@ -113,13 +113,13 @@ impl<'c> Engine<'c> {
 }
 
 record! {
-    /// How many members of a database must stay for it to serve.
+    /// The quorum that a database needs to serve.
     QUORUM = "Quorum" of Majority {
         "needs": "int", |it| int(it.needs),
-            "The fewest healthy members with which it serves.",
+            "Minimum number of healthy members that the database needs to serve.",
             "blast.groups.all(group, group.quorum == null || group.healthy > group.quorum.needs)";
         "kept": "bool", |it| truth(it.kept),
-            "Whether the worst case leaves them.",
+            "True if the quorum survives the worst case.",
             "blast.groups.all(group, group.quorum == null || group.quorum.kept)";
     }
 }
@@ -128,127 +128,127 @@ record! {
     /// The newest backup of a database.
     BACKUP = "Backup" of Saved<'_> {
         "known": "bool", |it| truth(it.known()),
-            "Whether it can be told; a backup that finished in the future cannot.",
+            "True if the backup state is known. False for a backup whose finish time is in the future.",
             "blast.groups.all(group, group.database == null || group.database.backup.known)";
         "finished": "timestamp", |it| instant(it.finished()),
-            "When it finished; `null` where there is none or it cannot be told.",
+            "Time at which the backup finished; `null` if there is no backup or the time is unknown.",
             "blast.groups.all(group, group.database == null || group.database.backup.finished != null)";
         "age": "duration", |it| span(it.age()),
-            "How long ago that was; `null` where there is none or it cannot be told.",
+            "Time since the backup finished; `null` if there is no backup or the time is unknown.",
             "blast.groups.all(group, group.database == null || group.database.backup.age <= duration('26h'))";
         "restored": "timestamp", |it| instant(it.restored),
-            "When the database's backups were last restored, in place or into a new database (then when that one was made); `null` where nothing tells of a restore. A backup that succeeded is no tested one.",
+            "Time of the last restore of the database's backups, in place or into a new database (then that database's creation time); `null` if no restore is known. A successful backup is not a tested restore.",
             "blast.groups.all(group, group.database == null || group.database.backup.restored != null)";
     }
 }
 
 record! {
-    /// What is known of a database beside its pods.
+    /// The state of a database, other than its pods.
     DATABASE = "Database" of Engine<'_> {
         "engine": "string", |it| text(&it.database.engine),
-            "Its engine, such as `mysql`.",
+            "Database engine, such as `mysql`.",
             "blast.groups.all(group, group.database == null || group.database.engine != 'mysql')";
         "recognisedBy": "string", |it| text(&it.database.recognised_by),
-            "Why it was taken for a database, a phrase.",
+            "Explanation of why it was recognized as a database.",
             "blast.groups.all(group, group.database == null || group.database.recognisedBy != '')";
         "writers": "list(string)", |it| texts(it.writers()),
-            "The members that may be writing, by name: all of them where nothing tells which.",
+            "Names of the members that may be the primary; all members if the primary is unknown.",
             "blast.groups.all(group, group.database == null || group.database.writers.size() == 1)";
         "writerKnown": "bool", |it| truth(matches!(it.database.writer, Writer::Known(_))),
-            "Whether something tells which members are writing.",
+            "True if the primary is known.",
             "blast.groups.all(group, group.database == null || group.database.writerKnown)";
         "healthy": "bool", |it| truth(it.database.unhealthy.is_none()),
-            "Whether it is healthy by its own word.",
+            "True if the database reports itself as healthy.",
             "blast.groups.all(group, group.database == null || group.database.healthy)";
         "unhealthy": "string", |it| text(it.database.unhealthy.as_deref().unwrap_or_default()),
-            "Why it is not healthy; empty where it is.",
+            "Reason why the database is unhealthy; empty if it is healthy.",
             "blast.groups.all(group, group.database == null || group.database.unhealthy == '')";
         "busy": "string", |it| text(it.database.busy.as_deref().unwrap_or_default()),
-            "What keeps it busy, such as a backup; empty where nothing does.",
+            "Operation in progress, such as a backup; empty if there is none.",
             "blast.groups.all(group, group.database == null || group.database.busy == '')";
         "paused": "bool", |it| truth(it.database.paused),
-            "Whether it is paused, hibernated or suspended.",
+            "True if the database is paused, hibernated or suspended.",
             "!blast.groups.exists(group, group.database != null && group.database.paused)";
         "lag": "duration", |it| span(it.database.lag),
-            "How far its replicas lag behind; `null` where nothing tells it.",
+            "Replication lag; `null` if it is not reported.",
             "blast.groups.all(group, group.database == null || group.database.lag <= duration('30s'))";
         "backup": "Backup", |it| view(&it.backup),
-            "Its newest backup.",
+            "Newest backup.",
             "blast.groups.all(group, group.database == null || group.database.backup.known)";
         "pointInTime": "bool", |it| truth(it.database.point_in_time == Some(true)),
-            "Whether it is known that it can be restored to a point in time.",
+            "True if point-in-time recovery is known to be possible.",
             "blast.groups.all(group, group.database == null || group.database.pointInTime)";
     }
 }
 
 record! {
-    /// What the worst case leaves of a database or workload.
+    /// The worst case for one database or workload.
     GROUP = "Group" of Hurt<'_> {
         "kind": "string", |it| text(&it.group.kind),
-            "Its kind: `PerconaXtraDBCluster`, `StatefulSet`, `Pod` for a bare pod.",
+            "Kind, such as `PerconaXtraDBCluster` or `StatefulSet`; `Pod` for a bare pod.",
             "blast.groups.all(group, group.kind != 'Pod')";
         "apiGroup": "string", |it| text(&it.group.api_group),
-            "The API group of that kind, empty for the core group.",
+            "API group of the kind; empty for the core group.",
             "blast.groups.all(group, group.apiGroup == 'apps')";
         "namespace": "string", |it| text(&it.group.namespace),
-            "Its namespace.", "blast.groups.all(group, group.namespace != 'payments')";
+            "Namespace of the database or workload.", "blast.groups.all(group, group.namespace != 'payments')";
         "namespaceLabels": "map(string, string)", |it| {
                 let namespace = it.inventory.namespace(&it.group.namespace)?;
                 namespace.known.then(|| view(&namespace.labels)).flatten()
             },
-            "The labels of its namespace; absent where the namespace itself is not known.",
+            "Labels of the namespace; absent if the Namespace object is unknown.",
             "blast.groups.all(group, group.namespaceLabels[?'team'].orValue('') == 'dba')";
         "name": "string", |it| text(&it.group.name),
-            "Its name.", "blast.groups.all(group, group.name != 'ledger')";
+            "Name of the database or workload.", "blast.groups.all(group, group.name != 'ledger')";
         "unit": "string", |it| text(&it.group.unit),
-            "The part of the resource it is, such as a replica set; else empty.",
+            "Part of the resource, such as a replica set; empty if the resource has no parts.",
             "blast.groups.all(group, group.unit != 'config')";
         "size": "int", |it| int(it.impact.size),
-            "How many pods it should have.", "blast.groups.all(group, group.size >= 3)";
+            "Desired number of pods.", "blast.groups.all(group, group.size >= 3)";
         "healthy": "int", |it| int(it.impact.healthy),
-            "How many are healthy now.", "blast.groups.all(group, group.healthy == group.size)";
+            "Number of pods that are healthy now.", "blast.groups.all(group, group.healthy == group.size)";
         "candidates": "int", |it| int(it.impact.candidates),
-            "How many of its pods some draw can hit.",
+            "Number of its pods that could be hit.",
             "blast.groups.all(group, group.candidates < group.size)";
         "hits": "int", |it| int(it.impact.hits),
-            "The most of its pods that are hit at once, whatever the effect.",
+            "Maximum number of its pods that are hit at once, with any effect.",
             "blast.groups.all(group, group.hits <= 1)";
         "share": "int", |it| int(it.share()),
-            "The same in percent of its size, rounded up.",
+            "`hits` as a percentage of `size`, rounded up.",
             "blast.groups.all(group, group.share <= 34)";
         "lost": "int", |it| int(it.impact.lost),
-            "The most healthy pods that are lost at once, live experiments included.",
+            "Maximum number of healthy pods that are lost at once, including those lost to live experiments.",
             "blast.groups.all(group, group.lost <= 1)";
         "remaining": "int", |it| int(it.impact.remaining),
-            "The healthy pods left then.", "blast.groups.all(group, group.remaining >= 2)";
+            "Number of healthy pods that remain in the worst case.", "blast.groups.all(group, group.remaining >= 2)";
         "primary": "bool", |it| truth(it.impact.primary),
-            "Whether a member that may be writing can be hit.",
+            "True if a member that may be the primary can be hit.",
             "!blast.groups.exists(group, group.primary)";
         "standbysLeft": "int", |it| it.impact.standbys_left.and_then(int),
-            "The fewest healthy standbys left by a draw that takes a writer; absent where no draw does.",
+            "Minimum number of healthy standbys that remain when the primary is lost; absent if no draw takes it down.",
             "blast.groups.all(group, group.?standbysLeft.orValue(1) >= 1)";
         "quorum": "Quorum", |it| maybe(it.quorum.as_ref()),
-            "How many members must stay; `null` where there is no such number.",
+            "Quorum of the database; `null` if there is no quorum requirement.",
             "blast.groups.all(group, group.quorum == null || group.quorum.kept)";
         "effect": "string", |it| text(it.impact.effect.name()),
-            "The worst effect on a pod of it: `Degraded`, `Isolated`, `Down` or `Corrupting`.",
+            "Worst effect on any of its pods: `Degraded`, `Isolated`, `Down` or `Corrupting`.",
             "blast.groups.all(group, group.effect != 'Corrupting')";
         "effects": "list(string)", |it| texts(it.impact.effects.iter().map(|it| it.name())),
-            "Every effect on a pod of it.",
+            "All effects on its pods.",
             "blast.groups.all(group, !('Isolated' in group.effects))";
         "witness": "list(string)", |it| {
                 let names = it.impact.witness.iter();
                 texts(names.map(|id| it.inventory.pod(*id).name.as_str()))
             },
-            "The pods of one worst draw, by name.",
+            "Names of the pods in one worst-case draw.",
             "blast.groups.all(group, group.witness.size() <= 1)";
         "pods": "list(Pod)", |it| {
                 items(it.members.get_or_init(|| victims(&it.group.members, it.inventory)))
             },
-            "Its pods, hit or not.",
+            "All of its pods, whether or not they can be hit.",
             "blast.groups.all(group, group.pods.all(pod, pod.healthy))";
         "database": "Database", |it| maybe(it.database.as_ref()),
-            "What else is known when it is a database; `null` when it is not.",
+            "Database state; `null` if the group is not a database.",
             "blast.groups.all(group, group.database == null)";
     }
 }
@@ -285,7 +285,7 @@ mod tests {
             (Backup::At(earlier), true, Some(earlier)),
             (Backup::At(later), false, None),
             (Backup::Never, true, None),
-            (Backup::Unknown("no word of it".to_owned()), false, None),
+            (Backup::Unknown("not reported".to_owned()), false, None),
         ];
         for (backup, known, finished) in cases {
             let saved = Saved {

@@ -1,5 +1,5 @@
-//! Rules in CEL: what their expressions may name, how they are compiled, and how they are held against
-//! a case.
+//! CEL rules: the variables available to expressions, their compilation, and their evaluation
+//! against a case.
 
 mod ask;
 mod asked;

@@ -1,11 +1,11 @@
-//! `namespaceObject`: the namespace of the object, as a ValidatingAdmissionPolicy has it.
+//! The CEL variable `namespaceObject`: the object's Namespace, as in a ValidatingAdmissionPolicy.
 
 use serde_json::Value as Json;
 
 use super::record::{items, moment, record, view};
 use crate::cel::Value;
 
-/// The namespace of an object.
+/// CEL view of a Namespace.
 #[derive(Debug)]
 pub(super) struct Place<'c> {
     metadata: Metadata<'c>,
@@ -29,7 +29,7 @@ struct Status<'c> {
 struct Condition<'c>(&'c Json);
 
 impl<'c> Place<'c> {
-    /// The view of a Namespace as it was recorded.
+    /// Creates the view of a recorded Namespace.
     pub(super) fn new(namespace: &'c Json) -> Self {
         let part = |name: &str| namespace.get(name).unwrap_or(&Json::Null);
         let status = part("status");
@@ -56,46 +56,46 @@ fn instant<'v>(json: &Json, name: &str) -> Option<Value<'v>> {
 }
 
 record! {
-    /// What every object says of itself.
+    /// Standard object metadata of a namespace.
     METADATA = "NamespaceMetadata" of Metadata<'_> {
         "name": "string", |it| plain(it.0, "name"),
             "Name.", "namespaceObject.metadata.name != 'kube-system'";
         "generateName": "string", |it| plain(it.0, "generateName"),
-            "What its name was made from, where it was made.",
+            "Prefix that the name was generated from, if any.",
             "!has(namespaceObject.metadata.generateName)";
         "namespace": "string", |it| plain(it.0, "namespace"),
-            "Never there: a namespace is in none.", "!has(namespaceObject.metadata.namespace)";
+            "Always absent, because namespaces are cluster-scoped.", "!has(namespaceObject.metadata.namespace)";
         "labels": "map(string, string)", |it| plain(it.0, "labels"),
             "Labels.", "namespaceObject.metadata.labels[?'team'].orValue('') != ''";
         "annotations": "map(string, string)", |it| plain(it.0, "annotations"),
-            "Annotations, where it has any.",
+            "Annotations, if any.",
             "'on-call' in namespaceObject.metadata.?annotations.orValue({})";
         "uid": "string", |it| plain(it.0, "uid"),
-            "Its uid.", "namespaceObject.metadata.?uid.orValue('') != '0'";
+            "UID of the namespace.", "namespaceObject.metadata.?uid.orValue('') != '0'";
         "creationTimestamp": "timestamp", |it| instant(it.0, "creationTimestamp"),
-            "When it was created.",
+            "Creation time.",
             "namespaceObject.metadata.creationTimestamp < now - duration('24h')";
         "deletionTimestamp": "timestamp", |it| instant(it.0, "deletionTimestamp"),
-            "When it is deleted, where it is.", "!has(namespaceObject.metadata.deletionTimestamp)";
+            "Deletion time, if the namespace is being deleted.", "!has(namespaceObject.metadata.deletionTimestamp)";
         "deletionGracePeriodSeconds": "int", |it| plain(it.0, "deletionGracePeriodSeconds"),
-            "How long its deletion waits, where it is deleted.",
+            "Grace period in seconds, if the namespace is being deleted.",
             "!has(namespaceObject.metadata.deletionGracePeriodSeconds)";
         "generation": "int", |it| plain(it.0, "generation"),
-            "How often its spec was changed, where that is counted.",
+            "Generation of the spec, if set.",
             "namespaceObject.metadata.?generation.orValue(1) >= 1";
         "resourceVersion": "string", |it| plain(it.0, "resourceVersion"),
-            "Its version.", "namespaceObject.metadata.?resourceVersion.orValue('') != '0'";
+            "Resource version.", "namespaceObject.metadata.?resourceVersion.orValue('') != '0'";
         "finalizers": "list(string)", |it| plain(it.0, "finalizers"),
-            "Who must agree to its deletion, where anybody must.",
+            "Finalizers that must be removed before deletion, if any.",
             "!has(namespaceObject.metadata.finalizers)";
     }
 }
 
 record! {
-    /// What is asked of a namespace.
+    /// The spec of a namespace.
     SPEC = "NamespaceSpec" of Spec<'_> {
         "finalizers": "list(string)", |it| plain(it.0, "finalizers"),
-            "Who must agree to its deletion.",
+            "Finalizers that must be removed before deletion.",
             "namespaceObject.spec.?finalizers.orValue([]).all(name, name == 'kubernetes')";
     }
 }
@@ -104,42 +104,42 @@ record! {
     /// A condition of a namespace.
     CONDITION = "NamespaceCondition" of Condition<'_> {
         "type": "string", |it| plain(it.0, "type"),
-            "What it is about.",
+            "Type of the condition.",
             "namespaceObject.status.conditions.all(it, it.type != 'NamespaceContentRemaining')";
         "status": "string", |it| plain(it.0, "status"),
             "`True`, `False` or `Unknown`.",
             "namespaceObject.status.conditions.all(it, it.status != 'True')";
         "reason": "string", |it| plain(it.0, "reason"),
-            "Why, a word.",
+            "Machine-readable reason for the condition.",
             "namespaceObject.status.conditions.all(it, it.?reason.orValue('') != 'SomeResourcesRemain')";
         "message": "string", |it| plain(it.0, "message"),
-            "Why, a sentence.",
+            "Human-readable explanation of the condition.",
             "namespaceObject.status.conditions.all(it, it.?message.orValue('') == '')";
         "lastTransitionTime": "timestamp", |it| instant(it.0, "lastTransitionTime"),
-            "Since when.",
+            "Time of the last status change.",
             "namespaceObject.status.conditions.all(it, it.lastTransitionTime < now)";
     }
 }
 
 record! {
-    /// What is observed of a namespace.
+    /// The status of a namespace.
     STATUS = "NamespaceStatus" of Status<'_> {
         "phase": "string", |it| plain(it.status, "phase"),
             "`Active` or `Terminating`.",
             "namespaceObject.status.?phase.orValue('Active') == 'Active'";
         "conditions": "list(NamespaceCondition)", |it| items(&it.conditions),
-            "Why it is not deleted yet.", "namespaceObject.status.conditions == []";
+            "Conditions that explain why deletion has not completed.", "namespaceObject.status.conditions == []";
     }
 }
 
 record! {
-    /// The namespace of an object.
+    /// The Namespace of an object.
     NAMESPACE = "Namespace" of Place<'_> {
         "metadata": "NamespaceMetadata", |it| view(&it.metadata),
-            "What it says of itself.", "namespaceObject.metadata.name == object.metadata.namespace";
+            "Standard object metadata.", "namespaceObject.metadata.name == object.metadata.namespace";
         "spec": "NamespaceSpec", |it| view(&it.spec),
-            "What is asked of it.", "has(namespaceObject.spec)";
+            "Spec of the namespace.", "has(namespaceObject.spec)";
         "status": "NamespaceStatus", |it| view(&it.status),
-            "What is observed of it.", "has(namespaceObject.status)";
+            "Status of the namespace.", "has(namespaceObject.status)";
     }
 }

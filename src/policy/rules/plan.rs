@@ -1,4 +1,5 @@
-//! `experiment`: what the chaos object would do, whoever wrote it.
+//! The CEL variable `experiment`: the faults and targets of the chaos object, independent of its
+//! tool.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,7 +11,7 @@ use crate::fault::{
     Target, Tool,
 };
 
-/// What the chaos object would do.
+/// CEL view of an experiment.
 #[derive(Debug)]
 pub(super) struct Plan<'c> {
     experiment: &'c Experiment,
@@ -18,11 +19,11 @@ pub(super) struct Plan<'c> {
     targets: Vec<Goal<'c>>,
 }
 
-/// One fault of it.
+/// CEL view of a fault.
 #[derive(Debug)]
 struct Part<'c>(&'c Fault);
 
-/// One target, as written.
+/// CEL view of a target, as specified in the chaos object.
 #[derive(Debug)]
 struct Goal<'c> {
     of: &'static str,
@@ -41,7 +42,7 @@ impl<'c> Plan<'c> {
         }
     }
 
-    /// The longest that any of its faults lasts; `None` where nothing ends one.
+    /// Returns the duration of the longest fault, or `None` if any fault never ends.
     fn duration(&self) -> Option<Duration> {
         let mut lengths = self.experiment.faults.iter().map(|it| length(it.lifetime));
         let longest = |longest: Duration, length: Option<Duration>| Some(longest.max(length?));
@@ -49,7 +50,7 @@ impl<'c> Plan<'c> {
     }
 }
 
-/// How long a fault lasts; `None` where nothing ends it.
+/// Returns the duration of a fault, or `None` if it never ends.
 fn length(lifetime: Lifetime) -> Option<Duration> {
     match lifetime {
         Lifetime::For(duration) => Some(duration),
@@ -58,7 +59,7 @@ fn length(lifetime: Lifetime) -> Option<Duration> {
     }
 }
 
-/// What a fault is aimed at, where it is a selection.
+/// Returns the targets of a fault, if they are selections.
 fn goals(fault: &Fault) -> Vec<Goal<'_>> {
     match &fault.aim {
         Aim::Pods(target) | Aim::Each { target, .. } => vec![Goal::pods(target)],
@@ -85,7 +86,7 @@ impl<'c> Goal<'c> {
         }
     }
 
-    /// The namespaces it names; `None` where one of its queries is not bound to names.
+    /// Returns the listed namespaces, or `None` if any query is not limited to a list.
     fn namespaces(&self) -> Option<BTreeSet<&'c str>> {
         let named = self.queries.iter().map(|query| match &query.namespaces {
             Namespaces::Named(names)
@@ -110,7 +111,7 @@ impl<'c> Goal<'c> {
         pods.chain(nodes).map(String::as_str)
     }
 
-    /// The labels of each query, as `kubectl --selector` has them.
+    /// Returns the label selector of each query, in `kubectl --selector` syntax.
     fn labels(&self) -> Vec<Value<'c>> {
         let pods = self.queries.iter().map(|query| query.labels.to_string());
         let nodes = self.nodes.into_iter().flat_map(|nodes| &nodes.labels);
@@ -120,7 +121,7 @@ impl<'c> Goal<'c> {
     }
 }
 
-/// The number that stands beside a mode.
+/// Returns the count or percentage of a mode.
 fn number(mode: Mode) -> Option<i64> {
     match mode {
         Mode::One | Mode::All => None,
@@ -142,7 +143,7 @@ fn mode(mode: Mode) -> &'static str {
     }
 }
 
-/// The tool's name as rules spell it.
+/// Returns the tool's name as it appears in rules.
 fn tool(tool: Tool) -> &'static str {
     match tool {
         Tool::ChaosMesh => "ChaosMesh",
@@ -157,138 +158,138 @@ fn tool(tool: Tool) -> &'static str {
 }
 
 record! {
-    /// How strong a fault is. What the tool does not say is not there, or `null`.
+    /// The intensity of a fault. Values that the tool does not specify are absent or `null`.
     INTENSITY = "Intensity" of Intensity {
         "cpuPercent": "int", |it| it.cpu_percent.and_then(int),
-            "Load on the processor, in percent of what the pod or node may use.",
+            "CPU load, as a percentage of what the pod or node may use.",
             "experiment.faults.all(fault, fault.intensity.?cpuPercent.orValue(0) <= 80)";
         "memoryPercent": "int", |it| it.memory_percent.and_then(int),
-            "Memory taken, in percent of the limit.",
+            "Memory consumed, as a percentage of the limit.",
             "experiment.faults.all(fault, fault.intensity.?memoryPercent.orValue(0) <= 80)";
         "diskFillPercent": "int", |it| it.disk_fill_percent.and_then(int),
-            "Disk filled, in percent.",
+            "Percentage of the disk that is filled.",
             "experiment.faults.all(fault, fault.intensity.?diskFillPercent.orValue(0) <= 80)";
         "lossPercent": "int", |it| it.loss_percent.and_then(int),
-            "Packets lost or corrupted, in percent.",
+            "Percentage of packets that are lost or corrupted.",
             "experiment.faults.all(fault, fault.intensity.?lossPercent.orValue(0) <= 50)";
         "latency": "duration", |it| span(it.latency),
             "Delay added to each packet or call.",
             "experiment.faults.all(fault, fault.intensity.latency == null || fault.intensity.latency <= duration('2s'))";
         "grace": "duration", |it| span(it.grace),
-            "How long a pod that is deleted has to stop by itself; `null` also where a program hides that, as one that calls the API by `curl` does.",
+            "Termination grace period of a deleted pod; also `null` if it cannot be determined, as for a container that calls the API with `curl`.",
             "experiment.faults.all(fault, fault.intensity.grace != duration('0s'))";
     }
 }
 
 record! {
-    /// One harmful thing inside an experiment.
+    /// A single fault of an experiment.
     FAULT = "Fault" of Part<'_> {
         "action": "string", |it| text(it.0.action.name()),
-            "Its kind, under one name whichever tool causes it; policies.md lists them.",
+            "Type of the fault, under the same name for all tools; policies.md lists the values.",
             "experiment.faults.all(fault, fault.action != 'KernelFault')";
         "effect": "string", |it| text(it.0.effect.name()),
-            "What it does to a pod it hits: `Degraded`, `Isolated`, `Down` or `Corrupting`.",
+            "Effect on a pod that is hit: `Degraded`, `Isolated`, `Down` or `Corrupting`.",
             "!experiment.faults.exists(fault, fault.effect == 'Corrupting')";
         "duration": "duration", |it| span(length(it.0.lifetime)),
-            "How long it lasts; nothing for what acts in an instant, `null` where nothing ends it.",
+            "Duration of the fault; zero if it is instantaneous, `null` if it never ends.",
             "experiment.faults.all(fault, fault.duration != null && fault.duration <= duration('10m'))";
         "later": "bool", |it| truth(it.0.later),
-            "Whether it selects its victims some time after it is admitted.",
+            "True if the fault selects its targets some time after admission.",
             "!experiment.faults.exists(fault, fault.later && fault.effect == 'Down')";
         "field": "string", |it| text(&it.0.field),
-            "The field of the chaos object that describes it.",
+            "Path of the field in the chaos object that defines the fault.",
             "experiment.faults.all(fault, fault.field.startsWith('spec'))";
         "intensity": "Intensity", |it| view(&it.0.intensity),
-            "How strong it is, as far as the tool says.",
+            "Intensity of the fault, as far as the tool specifies it.",
             "experiment.faults.all(fault, fault.intensity.?cpuPercent.orValue(0) <= 80)";
     }
 }
 
 record! {
-    /// What a fault selects, as written.
+    /// The target of a fault, as specified in the chaos object.
     TARGET = "Target" of Goal<'_> {
         "of": "string", |it| text(it.of),
-            "What is drawn: `Pods` or `Nodes`.",
+            "Type of the target: `Pods` or `Nodes`.",
             "experiment.targets.all(target, target.of == 'Pods')";
         "mode": "string", |it| text(mode(it.mode)),
-            "How many are drawn: `one`, `all`, `fixed`, `fixed-percent` or `random-max-percent`.",
+            "Selection mode: `one`, `all`, `fixed`, `fixed-percent` or `random-max-percent`.",
             "experiment.targets.all(target, target.mode != 'all')";
         "value": "int", |it| number(it.mode).and_then(int),
-            "The number or percentage of the mode; absent for `one` and `all`.",
+            "Count or percentage for the mode; absent for `one` and `all`.",
             "experiment.targets.all(target, target.?value.orValue(1) <= 50)";
         "namespaces": "list(string)", |it| it.namespaces().and_then(texts),
-            "The namespaces it names; absent where it is not bound to names.",
+            "Namespaces that the selector lists; absent if it is not limited to a list.",
             "experiment.targets.all(target, has(target.namespaces) && target.namespaces.size() == 1)";
         "names": "list(string)", |it| texts(it.names()),
-            "The pods or nodes it names; empty where it selects by anything else.",
+            "Pods or nodes that are selected by name; empty for other selectors.",
             "experiment.targets.all(target, target.names.size() <= 3)";
         "labels": "list(string)", |it| Some(Value::list(it.labels())),
-            "The labels it selects by, as `kubectl --selector` writes them.",
+            "Label selectors, in `kubectl --selector` syntax.",
             "experiment.targets.all(target, target.labels != [] || target.names != [])";
         "field": "string", |it| text(it.field),
-            "The field of the chaos object that holds the selection.",
+            "Path of the field in the chaos object that holds the selector.",
             "experiment.targets.all(target, target.field.startsWith('spec'))";
     }
 }
 
 record! {
-    /// When an experiment recurs.
+    /// The schedule of a recurring experiment.
     SCHEDULE = "Schedule" of Recurrence {
         "schedules": "list(string)", |it| items(&it.schedules),
-            "The schedules as written.",
+            "Schedules as specified in the chaos object.",
             "experiment.schedule == null || experiment.schedule.schedules.size() == 1";
         "timeZone": "string", |it| text(it.time_zone.as_deref().unwrap_or_default()),
-            "Its IANA zone; empty where the object names none.",
+            "IANA time zone; empty if the object specifies none.",
             "experiment.schedule == null || experiment.schedule.timeZone != ''";
         "shortestGap": "duration", |it| span(Some(it.shortest_gap)),
-            "The shortest time between two runs.",
+            "Shortest interval between two runs.",
             "experiment.schedule == null || experiment.schedule.shortestGap >= duration('1h')";
     }
 }
 
 record! {
-    /// What the chaos object would do.
+    /// The faults and targets of the chaos object.
     EXPERIMENT = "Experiment" of Plan<'_> {
         "source": "string", |it| text(tool(it.experiment.tool)),
-            "The tool: `ChaosMesh`, `Litmus`, `Argo`, `ChaosBlade`, `Krkn`, `KubeMonkey`, `Chaoskube`, or `Kubernetes` itself.",
+            "Chaos tool: `ChaosMesh`, `Litmus`, `Argo`, `ChaosBlade`, `Krkn`, `KubeMonkey`, `Chaoskube`, or `Kubernetes` itself.",
             "experiment.source in ['ChaosMesh', 'Litmus']";
         "kind": "string", |it| text(&it.experiment.object.kind),
-            "The kind of the chaos object.", "experiment.kind != 'Workflow'";
+            "Kind of the chaos object.", "experiment.kind != 'Workflow'";
         "namespace": "string", |it| text(&it.experiment.object.namespace),
-            "Its namespace; empty for what is cluster-scoped.",
+            "Namespace of the chaos object; empty if it is cluster-scoped.",
             "experiment.namespace == 'chaos-testing'";
         "name": "string", |it| text(&it.experiment.object.name),
-            "Its name; empty while `generateName` has not been resolved.",
+            "Name of the chaos object; empty until `generateName` is resolved.",
             "experiment.name.matches('^(drill|game-day)-')";
         "actions": "list(string)", |it| {
                 let actions = it.experiment.faults.iter().map(|fault| fault.action.name());
                 texts(actions.collect::<BTreeSet<_>>())
             },
-            "The actions of its faults, each once; policies.md lists them.",
+            "Distinct actions of its faults; policies.md lists the values.",
             "!('KernelFault' in experiment.actions)";
         "effects": "list(string)", |it| {
                 let effects = it.experiment.faults.iter().map(|fault| fault.effect.name());
                 texts(effects.collect::<BTreeSet<_>>())
             },
-            "What its faults do to pods they hit, each once: `Degraded`, `Isolated`, `Down`, `Corrupting`.",
+            "Distinct effects of its faults on pods: `Degraded`, `Isolated`, `Down`, `Corrupting`.",
             "experiment.effects.all(effect, effect in ['Degraded', 'Isolated'])";
         "duration": "duration", |it| span(it.duration()),
-            "The longest that any of its faults lasts; `null` where nothing ends one.",
+            "Duration of the longest fault; `null` if any fault never ends.",
             "experiment.duration != null && experiment.duration <= duration('10m')";
         "faults": "list(Fault)", |it| items(&it.faults),
-            "Every fault that may be live; a sequence is listed whole.",
+            "All faults that may be live, including every step of a sequence.",
             "experiment.faults.size() <= 3";
         "targets": "list(Target)", |it| items(&it.targets),
-            "What its faults select, as written.",
+            "Targets of its faults, as specified in the chaos object.",
             "experiment.targets.all(target, target.mode == 'one')";
         "schedule": "Schedule", |it| maybe(it.experiment.schedule.as_ref()),
-            "When it recurs; `null` where it does not.",
+            "Recurrence schedule; `null` if the experiment does not recur.",
             "experiment.schedule == null";
         "dormant": "bool", |it| truth(it.experiment.dormant),
-            "Whether nothing is injected when the object is applied, because it is paused or stopped.",
+            "True if applying the object injects nothing, because it is paused or stopped.",
             "!experiment.dormant";
         "declared": "bool", |it| truth(it.experiment.declared),
-            "Whether the object says that it is chaos; a pod deleted by hand does not.",
+            "True if the object is declared as chaos; false for a manual pod deletion, for example.",
             "experiment.declared";
     }
 }

@@ -1,4 +1,4 @@
-//! `blast`: the worst that the experiment can do, measured.
+//! The CEL variable `blast`: the computed worst case of the experiment.
 
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
@@ -12,7 +12,7 @@ use crate::cel::Value;
 use crate::inventory::{Budget, Inventory, Node, NodeId, Pod, PodId};
 use crate::object::ObjectRef;
 
-/// The blast radius, and the cluster that its numbers point into.
+/// CEL view of a blast radius, with the inventory that its IDs refer to.
 #[derive(Debug)]
 pub(super) struct Reach<'c> {
     blast: &'c BlastRadius,
@@ -25,25 +25,25 @@ pub(super) struct Reach<'c> {
     concurrent: OnceLock<Vec<Beside<'c>>>,
 }
 
-/// A pod.
+/// CEL view of a pod.
 #[derive(Debug)]
 pub(super) struct Victim<'c> {
     pod: &'c Pod,
     inventory: &'c Inventory,
 }
 
-/// A node.
+/// CEL view of a node.
 #[derive(Debug)]
 struct Host<'c>(&'c Node);
 
-/// A PodDisruptionBudget.
+/// Worst case for one PodDisruptionBudget.
 #[derive(Debug)]
 struct Strain<'c> {
     impact: &'c BudgetImpact,
     inventory: &'c Inventory,
 }
 
-/// Another live experiment.
+/// CEL view of another live experiment.
 #[derive(Debug)]
 struct Beside<'c> {
     concurrent: &'c Concurrent,
@@ -63,7 +63,7 @@ impl<'c> Beside<'c> {
     }
 }
 
-/// The pods of these ids.
+/// Returns the views of these pods.
 pub(super) fn victims<'c>(ids: &[PodId], inventory: &'c Inventory) -> Vec<Victim<'c>> {
     let victim = |id: &PodId| Victim {
         pod: inventory.pod(*id),
@@ -126,8 +126,8 @@ impl<'c> Reach<'c> {
         self.concurrent.get_or_init(|| make().collect())
     }
 
-    /// The zones of the candidates. What is not known may be any zone: it counts as one of its own,
-    /// without a name, for each node that tells none and each pod that is on no known node.
+    /// Returns the zones of the candidates. An unknown zone could be any zone, so each node without
+    /// a zone and each pod without a known node counts as a separate, unnamed zone.
     fn zones(&self) -> Vec<&'c str> {
         let mut zones = BTreeSet::new();
         let (mut silent, mut adrift) = (BTreeSet::new(), 0);
@@ -155,31 +155,31 @@ record! {
         "labels": "map(string, string)", |it| view(&it.pod.labels),
             "Labels.", "blast.pods.all(pod, pod.labels[?'tier'].orValue('') != 'gold')";
         "annotations": "map(string, string)", |it| view(&it.pod.annotations),
-            "Annotations, but for what was last applied and what the plugins of networks note down.", "!blast.pods.exists(pod, 'do-not-disturb' in pod.annotations)";
+            "Annotations, except the last applied configuration and those set by CNI plugins.", "!blast.pods.exists(pod, 'do-not-disturb' in pod.annotations)";
         "node": "string", |it| text(&it.pod.node_name),
-            "The node it runs on; empty where that is not known.",
+            "Name of the pod's node; empty if unknown.",
             "blast.pods.map(pod, pod.node).distinct().size() <= 2";
         "zone": "string", |it| {
                 let node = it.pod.node.map(|id| it.inventory.node(id));
                 text(node.map_or("", |node| &node.zone))
             },
-            "The zone of its node; empty where that is not known.",
+            "Zone of the pod's node; empty if unknown.",
             "blast.pods.all(pod, pod.zone != 'eu-1c')";
         "phase": "string", |it| text(&it.pod.phase),
-            "Its phase, such as `Running`.", "blast.pods.all(pod, pod.phase == 'Running')";
+            "Pod phase, such as `Running`.", "blast.pods.all(pod, pod.phase == 'Running')";
         "healthy": "bool", |it| truth(it.pod.healthy),
-            "Whether it serves: it is ready, on a node that is there, not being deleted, and under no live fault that hides behind readiness.",
+            "True if the pod is Ready, on an existing node, not terminating, and not under a live fault that readiness does not reflect.",
             "blast.pods.all(pod, pod.healthy)";
         "serviceAccount": "string", |it| text(&it.pod.service_account),
-            "The account it runs as.", "blast.pods.all(pod, pod.serviceAccount != 'vault')";
+            "Name of the pod's ServiceAccount.", "blast.pods.all(pod, pod.serviceAccount != 'vault')";
         "hostNetwork": "bool", |it| truth(it.pod.host_network),
-            "Whether it uses the network of its node.",
+            "True if the pod uses the host network.",
             "!blast.pods.exists(pod, pod.hostNetwork)";
         "containers": "list(string)", |it| items(&it.pod.containers),
-            "The names of its containers.",
+            "Names of the pod's containers.",
             "!blast.pods.exists(pod, 'istio-proxy' in pod.containers)";
         "assumed": "bool", |it| truth(it.pod.assumed),
-            "Whether it is only assumed to exist, from the template of its workload.",
+            "True if the pod is assumed from its workload's template instead of observed.",
             "!blast.pods.exists(pod, pod.assumed)";
     }
 }
@@ -190,26 +190,26 @@ record! {
         "name": "string", |it| text(&it.0.name),
             "Name.", "blast.nodes.all(node, node.name != 'control-plane-1')";
         "labels": "map(string, string)", |it| it.0.known.then(|| view(&it.0.labels)).flatten(),
-            "Labels; absent where the node itself is not known.",
+            "Labels; absent if the Node object is unknown.",
             "blast.nodes.all(node, !('node-role.kubernetes.io/control-plane' in node.labels))";
         "zone": "string", |it| text(&it.0.zone),
-            "Its zone; empty where that is not known.",
+            "Zone of the node; empty if unknown.",
             "blast.nodes.all(node, node.zone == 'eu-1a')";
     }
 }
 
 record! {
-    /// What the worst case leaves of a PodDisruptionBudget.
+    /// The worst case for one PodDisruptionBudget.
     BUDGET = "BudgetImpact" of Strain<'_> {
         "namespace": "string", |it| text(&it.budget()?.namespace),
-            "Its namespace.", "blast.budgets.all(budget, budget.namespace != 'payments')";
+            "Namespace of the PodDisruptionBudget.", "blast.budgets.all(budget, budget.namespace != 'payments')";
         "name": "string", |it| text(&it.budget()?.name),
-            "Its name.", "blast.budgets.all(budget, budget.name != 'ledger')";
+            "Name of the PodDisruptionBudget.", "blast.budgets.all(budget, budget.name != 'ledger')";
         "lost": "int", |it| int(it.impact.lost),
-            "The most healthy pods of it that are lost at once.",
+            "Maximum number of its healthy pods that are lost at once.",
             "blast.budgets.all(budget, budget.lost <= budget.allowed)";
         "allowed": "int", |it| int(it.impact.allowed),
-            "How many it permits to be lost now.",
+            "Number of disruptions that it currently allows.",
             "blast.budgets.all(budget, budget.allowed >= 1)";
     }
 }
@@ -218,47 +218,47 @@ record! {
     /// Another live experiment that can reach the same database or workload.
     CONCURRENT = "Concurrent" of Beside<'_> {
         "kind": "string", |it| text(&it.object()?.kind),
-            "The kind of its object.",
+            "Kind of the other chaos object.",
             "blast.concurrent.all(other, other.kind == experiment.kind)";
         "namespace": "string", |it| text(&it.object()?.namespace),
-            "Its namespace.",
+            "Namespace of the other chaos object.",
             "blast.concurrent.all(other, other.namespace == experiment.namespace)";
         "name": "string", |it| text(&it.object()?.name),
-            "Its name.", "blast.concurrent.all(other, other.name.startsWith('background-'))";
+            "Name of the other chaos object.", "blast.concurrent.all(other, other.name.startsWith('background-'))";
         "group": "string", |it| {
                 Some(Value::text(it.inventory.group_name(it.concurrent.group)))
             },
-            "What both reach, such as `StatefulSet payments/ledger`.",
+            "Database or workload that both experiments can reach, such as `StatefulSet payments/ledger`.",
             "blast.concurrent.all(other, !other.group.startsWith('StatefulSet '))";
     }
 }
 
 record! {
-    /// The worst that the experiment can do, together with what is live already. An upper bound,
-    /// never an estimate.
+    /// The worst case of the experiment, combined with those that are already live. It is an upper
+    /// bound, not an estimate.
     BLAST = "Blast" of Reach<'_> {
         "pods": "list(Pod)", |it| items(it.pods()),
-            "Every pod that some draw can hit.",
+            "All pods that could be hit.",
             "blast.pods.all(pod, pod.labels[?'tier'].orValue('') != 'gold')";
         "hits": "int", |it| int(it.blast.pods),
-            "The most pods that it hits at once.", "blast.hits <= 3";
+            "Maximum number of pods that are hit at once.", "blast.hits <= 3";
         "nodes": "list(Node)", |it| items(it.nodes()),
-            "Every node that it can take.", "blast.nodes.size() == 0";
+            "All nodes that could be hit.", "blast.nodes.size() == 0";
         "nodeHits": "int", |it| int(it.blast.nodes),
-            "The most nodes that it takes at once.", "blast.nodeHits <= 1";
+            "Maximum number of nodes that are hit at once.", "blast.nodeHits <= 1";
         "namespaces": "list(string)", |it| items(&it.blast.namespaces),
-            "The namespaces of these pods.", "blast.namespaces == [request.namespace]";
+            "Namespaces of the pods that could be hit.", "blast.namespaces == [request.namespace]";
         "zones": "list(string)", |it| texts(it.zones()),
-            "The zones of these pods. Each node whose zone is not known, and each pod whose node is not, counts as a zone of its own with an empty name.",
+            "Zones of the pods that could be hit. Each node with an unknown zone, and each pod with an unknown node, counts as a separate zone with an empty name.",
             "blast.zones.size() <= 1";
         "groups": "list(Group)", |it| items(it.groups()),
-            "Each database and workload that it can reach.",
+            "All databases and workloads that the experiment can reach.",
             "blast.groups.all(group, group.remaining >= 2)";
         "budgets": "list(BudgetImpact)", |it| {
-                let told = it.inventory.budgets_untold().is_none();
-                told.then(|| items(it.budgets())).flatten()
+                let available = it.inventory.budgets_untold().is_none();
+                available.then(|| items(it.budgets())).flatten()
             },
-            "The PodDisruptionBudgets of these pods.",
+            "PodDisruptionBudgets of the pods that could be hit.",
             "blast.budgets.all(budget, budget.lost <= budget.allowed)";
         "concurrent": "list(Concurrent)", |it| items(it.concurrent()),
             "Other live experiments that can reach the same databases or workloads.",
@@ -266,8 +266,8 @@ record! {
         "unknown": "list(string)", |it| {
                 texts(it.blast.unknown.iter().map(|unknown| unknown.what.as_str()))
             },
-            "What could not be resolved, a sentence each.", "blast.unknown == []";
+            "A message for each thing that could not be resolved.", "blast.unknown == []";
         "armed": "bool", |it| truth(it.blast.faults.iter().any(|reach| reach.armed)),
-            "Whether a fault matches nothing now, and stays armed.", "!blast.armed";
+            "True if a fault matches nothing now but stays armed for later matches.", "!blast.armed";
     }
 }

@@ -1,5 +1,5 @@
-//! Records: what a rule may see of a value of ours. One row a field: its type, where it comes from,
-//! what it means, and a rule that reads it.
+//! Records, which expose Rust values to rules. Each field is declared with its type, getter,
+//! description and an example rule.
 
 #![expect(clippy::unnecessary_wraps, reason = "any field may be absent")]
 
@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use crate::cel::{Fields, Instant, Items, List, Map, Value};
 use crate::inventory::{Labels, Text};
 
-/// Declares a record and how each field of it is read. A field that gives `None` is not there.
+/// Declares a record and the getter of each field. A field whose getter returns `None` is absent.
 macro_rules! record {
     ($(#[doc = $says:literal])+ $shape:ident = $name:literal of $type:ty {
         $($field:literal: $kind:literal, $get:expr, $meaning:literal, $example:literal;)+
@@ -46,67 +46,67 @@ macro_rules! record {
 
 pub(super) use record;
 
-/// A text.
+/// Converts a string.
 pub(super) fn text(text: &str) -> Option<Value<'_>> {
     Some(Value::text(text))
 }
 
-/// A text that is not there when it is empty.
+/// Converts a string; the field is absent if it is empty.
 pub(super) fn some_text(text: &str) -> Option<Value<'_>> {
     (!text.is_empty()).then(|| Value::text(text))
 }
 
-/// A whole number.
+/// Converts an integer.
 pub(super) fn int<'v>(number: impl Into<i64>) -> Option<Value<'v>> {
     Some(Value::Int(number.into()))
 }
 
-/// A truth.
+/// Converts a bool.
 pub(super) fn truth<'v>(truth: bool) -> Option<Value<'v>> {
     Some(Value::Bool(truth))
 }
 
-/// A span of time; `null` where there is none.
+/// Converts a duration; `None` becomes `null`.
 pub(super) fn span<'v>(duration: Option<Duration>) -> Option<Value<'v>> {
     let nanoseconds = |it: Duration| i64::try_from(it.as_nanos()).unwrap_or(i64::MAX);
     Some(duration.map_or(Value::Null, |it| Value::Duration(nanoseconds(it))))
 }
 
-/// An instant; `null` where there is none.
+/// Converts a timestamp; `None` becomes `null`.
 pub(super) fn instant<'v>(instant: Option<Timestamp>) -> Option<Value<'v>> {
     Some(instant.and_then(moment).unwrap_or(Value::Null))
 }
 
-/// An instant as expressions have it; `None` before the year 1.
+/// Converts a timestamp to a CEL value. Returns `None` before the year 1.
 pub(super) fn moment<'v>(instant: Timestamp) -> Option<Value<'v>> {
-    // The nanoseconds before 1970 count backwards.
+    // Before 1970, the subsecond nanoseconds are negative.
     let nanos = instant.subsec_nanosecond();
     let back = i64::from(nanos < 0);
     let nanos = nanos.rem_euclid(1_000_000_000);
     Instant::of(instant.as_second() - back, nanos).map(Value::Timestamp)
 }
 
-/// A record or map.
+/// Exposes a record or map as a field.
 pub(super) fn view(fields: &dyn Fields) -> Option<Value<'_>> {
     Some(seen(fields))
 }
 
-/// The value that a view is.
+/// Wraps a record or map in a CEL value.
 pub(super) fn seen(fields: &dyn Fields) -> Value<'_> {
     Value::Map(Map::View(fields))
 }
 
-/// A record; `null` where there is none.
+/// Exposes a record; `None` becomes `null`.
 pub(super) fn maybe<'v, F: Fields + 'v>(fields: Option<&'v F>) -> Option<Value<'v>> {
     fields.map_or(Some(Value::Null), |fields| view(fields))
 }
 
-/// A list that is seen through a view.
+/// Exposes a list without copying it.
 pub(super) fn items(items: &dyn Items) -> Option<Value<'_>> {
     Some(Value::List(List::View(items)))
 }
 
-/// A list of texts that is made when it is read.
+/// Builds a list of strings when the field is read.
 pub(super) fn texts<'v>(texts: impl IntoIterator<Item = &'v str>) -> Option<Value<'v>> {
     Some(Value::list(texts.into_iter().map(Value::text).collect()))
 }

@@ -1,5 +1,5 @@
-//! A policy's expressions, held against a case. What errs or costs too much is not kept: no
-//! expression lets anything through by failing.
+//! Evaluates a policy's expressions against a case. Evaluation fails closed: an error or an
+//! exceeded cost limit is a violation.
 
 use std::cell::OnceCell;
 
@@ -9,31 +9,31 @@ use crate::cel::{Answer, Budget, Failure, Program, Scope, Value};
 use crate::policy::context::LimitContext;
 use crate::policy::{Reason, Violation};
 
-/// The most steps that one rule may take, those of the variables that it is the first to read among them.
+/// Maximum number of steps for one rule, including the variables that it is the first to read.
 pub const STEPS_OF_A_RULE: u64 = 1_000_000;
 
-/// The most steps that all rules of one policy may take together.
+/// Maximum total number of steps for all rules of one policy.
 pub const STEPS_OF_A_POLICY: u64 = 10_000_000;
 
-/// The longest message that an expression may give, in bytes.
+/// Maximum length of the result of a `messageExpression`, in bytes.
 const LONGEST_MESSAGE: usize = 5 * 1024;
 
-/// The longest piece of an expression that is shown, in characters.
+/// Maximum length of an expression that is quoted in a message, in characters.
 const LONGEST_SHOWN: usize = 200;
 
-/// The expressions of one policy, held against one case.
+/// Evaluation of one policy's expressions against one case.
 pub(in crate::policy) struct Trial<'a, 'c> {
     rules: &'a Rules,
     names: Names<'a, 'c>,
-    /// The steps that are left to the policy.
+    /// Remaining steps of the policy.
     left: u64,
 }
 
-/// What the names of expressions stand for.
+/// Resolves the variables in a policy's expressions.
 struct Names<'a, 'c> {
     facts: &'a Facts<'c>,
     rules: &'a Rules,
-    /// The policy's own variables, worked out when they are first read.
+    /// Values of the policy's own variables, computed on first use.
     known: Vec<OnceCell<Answer<'a>>>,
 }
 
@@ -46,20 +46,20 @@ impl<'a> Scope<'a> for Names<'a, '_> {
         let (Some(variable), Some(known)) =
             (self.rules.variables.get(index), self.known.get(index))
         else {
-            return Err(Failure::Wrong("there is no such variable".into()));
+            return Err(Failure::Wrong("undeclared variable".into()));
         };
         if let Some(answer) = known.get() {
             return answer.clone();
         }
         match variable.program.evaluate(self, budget) {
-            // Another rule may have enough steps for it.
+            // Not cached: another rule may have enough steps to evaluate it.
             Err(Failure::Exhausted) => Err(Failure::Exhausted),
             answer => known.get_or_init(|| named(&variable.name, answer)).clone(),
         }
     }
 }
 
-/// The value of a variable, or why it has none, with its name.
+/// Adds the name of a variable to its evaluation error.
 fn named<'a>(name: &str, answer: Answer<'a>) -> Answer<'a> {
     answer.map_err(|failure| Failure::Wrong(format!("variable \"{name}\": {failure}").into()))
 }
@@ -78,8 +78,9 @@ impl<'a, 'c> Trial<'a, 'c> {
         }
     }
 
-    /// What is wrong with the conditions under which the policy is asked; `None` where it is not
-    /// asked. One that does not hold outweighs one that errs, as in Kubernetes.
+    /// Evaluates the match conditions. Returns `None` if the policy does not apply, and otherwise a
+    /// violation for each condition that failed to evaluate. As in Kubernetes, a false condition
+    /// takes precedence over an error.
     pub(in crate::policy) fn conditions(
         &mut self,
         context: &LimitContext<'_>,
@@ -99,16 +100,17 @@ impl<'a, 'c> Trial<'a, 'c> {
         Some(failures)
     }
 
-    /// Whether the policy is not asked of whoever makes the request, as far as the name alone tells: what else there
-    /// is to a request may not be known yet.
+    /// Whether a match condition excludes the user by username alone. The rest of the request may
+    /// not be known yet.
     pub(in crate::policy) fn excuses(&mut self) -> bool {
         let rules = self.rules;
         let mut by_name = rules.conditions.iter().filter(|it| asks_who(&it.program));
         by_name.any(|it| self.truth(&it.program).0 == Ok(false))
     }
 
-    /// Every rule that is not kept. What is to blame is looked for with the steps that all rules have left: no rule
-    /// fails for want of them because another was broken.
+    /// Returns a violation for each rule that is false or fails to evaluate. The responsible
+    /// subexpressions are searched for only after all rules have run, so that one violation cannot
+    /// use up the steps of another rule.
     pub(in crate::policy) fn rules(&mut self, context: &LimitContext<'_>) -> Vec<Violation> {
         let rules = self.rules.musts.iter();
         let broken: Vec<_> = rules.filter_map(|rule| self.broken(rule)).collect();
@@ -116,7 +118,7 @@ impl<'a, 'c> Trial<'a, 'c> {
         broken.map(|it| self.violation(context, it)).collect()
     }
 
-    /// A rule that is not kept: with what it says, or with why it has no value.
+    /// Evaluates a rule. If it is violated, returns it with its message or its evaluation error.
     fn broken(&mut self, rule: &'a Rule) -> Option<(&'a Rule, Result<String, Failure>)> {
         let (truth, mut budget) = self.truth(&rule.program);
         match truth {
@@ -137,7 +139,7 @@ impl<'a, 'c> Trial<'a, 'c> {
                 let blamed = self.blamed(&rule.program);
                 Violation {
                     message,
-                    remedy: format!("it is false that {blamed}"),
+                    remedy: format!("evaluated to false: {blamed}"),
                     measured: blamed,
                     permitted: shown(rule.program.source()),
                     own_reason: rule.reason.clone(),
@@ -151,7 +153,7 @@ impl<'a, 'c> Trial<'a, 'c> {
         }
     }
 
-    /// Whether a program holds, and what is left of the steps it may take.
+    /// Evaluates a boolean program, and returns the result and the remaining budget.
     fn truth(&mut self, program: &'a Program) -> (Result<bool, Failure>, Budget) {
         let mut budget = Budget::new(STEPS_OF_A_RULE.min(self.left));
         let answer = self.spend(program, &mut budget);
@@ -160,12 +162,14 @@ impl<'a, 'c> Trial<'a, 'c> {
                 return Ok(truth);
             }
             let found = value.type_name();
-            Err(Failure::Wrong(format!("it gives {found}, no bool").into()))
+            Err(Failure::Wrong(
+                format!("expression returned {found}, expected bool").into(),
+            ))
         });
         (truth, budget)
     }
 
-    /// The value of a program, paid for by the policy too.
+    /// Evaluates a program and also charges its steps to the policy.
     fn spend(&mut self, program: &'a Program, budget: &mut Budget) -> Answer<'a> {
         let before = budget.left();
         let answer = program.evaluate(&self.names, budget);
@@ -173,13 +177,13 @@ impl<'a, 'c> Trial<'a, 'c> {
         answer
     }
 
-    /// Takes from the policy what was spent of a budget that had `before` steps and has so many `left`.
+    /// Charges the policy for the steps used from a budget that went from `before` to `remaining`.
     fn pay(&mut self, before: u64, left: u64) {
         let spent = before.saturating_sub(left);
         self.left = self.left.saturating_sub(spent);
     }
 
-    /// The violation of an expression that has no value.
+    /// Builds the violation for an expression that failed to evaluate.
     fn failed(
         &mut self,
         program: &'a Program,
@@ -188,11 +192,14 @@ impl<'a, 'c> Trial<'a, 'c> {
     ) -> Violation {
         let why = match failure {
             Failure::Exhausted => format!(
-                "it takes more than the {STEPS_OF_A_RULE} steps that a rule may take, or the \
-                 {STEPS_OF_A_POLICY} of all rules of the policy"
+                "cost limit exceeded: at most {STEPS_OF_A_RULE} steps per rule and \
+                 {STEPS_OF_A_POLICY} per policy"
             ),
             Failure::Wrong(_) | Failure::Unfit => {
-                format!("it errs: {failure}, in `{}`", self.blamed(program))
+                format!(
+                    "evaluation failed: {failure}, in `{}`",
+                    self.blamed(program)
+                )
             }
         };
         Violation {
@@ -203,7 +210,8 @@ impl<'a, 'c> Trial<'a, 'c> {
         }
     }
 
-    /// The smallest part that made a program false, or made it err; the whole where that costs too much to find.
+    /// Returns the smallest subexpression that made a program false or fail, or the entire
+    /// expression if the search costs too much.
     fn blamed(&mut self, program: &'a Program) -> String {
         let most = STEPS_OF_A_RULE.min(self.left);
         let mut budget = Budget::new(most);
@@ -213,8 +221,8 @@ impl<'a, 'c> Trial<'a, 'c> {
         shown(found.unwrap_or(program.source()))
     }
 
-    /// What a rule that is not kept says: what its expression for that gives, else its message, else
-    /// itself.
+    /// Returns the message of a violated rule: the result of `messageExpression`, else `message`,
+    /// else the expression itself.
     fn message(&mut self, rule: &'a Rule, budget: &mut Budget) -> String {
         let told = rule.teller.as_ref();
         let told = told.and_then(|teller| match self.spend(teller, budget) {
@@ -229,7 +237,7 @@ impl<'a, 'c> Trial<'a, 'c> {
     }
 }
 
-/// Whether an expression reads nothing but the name of whoever makes the request.
+/// Whether an expression reads nothing but `request.userInfo.username`.
 fn asks_who(program: &Program) -> bool {
     const NAME: &str = ".userInfo.username";
     let others = VARIABLES.iter().enumerate();
@@ -238,7 +246,7 @@ fn asks_who(program: &Program) -> bool {
     !others.any(|(slot, _)| program.reads(slot)) && read.all(|it| it.starts_with(NAME))
 }
 
-/// A piece of an expression on one line.
+/// Formats an expression on one line, truncated if it is too long.
 fn shown(source: &str) -> String {
     let words: Vec<&str> = source.split_whitespace().collect();
     let line = words.join(" ");
@@ -264,7 +272,8 @@ mod tests {
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
         assert_eq!(found.len(), 20);
         assert!(found.iter().all(|it| it.reason == Reason::RuleNotKept));
-        // Twenty of them leave less than half of the steps, and each search takes twice as many as its rule.
+        // Twenty rules leave less than half of the steps, and each search takes twice as many as
+        // its rule.
         assert!(found.iter().any(|it| it.measured == "blast.hits > 5"));
         assert!(found.iter().any(|it| it.measured == slow));
     }
@@ -285,7 +294,11 @@ mod tests {
         let policies = PolicySet::compile(&[policy(&json!({"rules": [rule]}))]).unwrap();
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
         assert_eq!(found[0].reason, Reason::RuleFailed);
-        assert!(found[0].message.contains("it gives int, no bool"));
+        assert!(
+            found[0]
+                .message
+                .contains("expression returned int, expected bool")
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! What rules may name: the variables, and the records that they are made of.
+//! The CEL environment of rules: the variables and their record types.
 
 use std::sync::LazyLock;
 
@@ -6,7 +6,7 @@ use super::facts::VARIABLES;
 use super::{asked, group, place, plan, reach};
 use crate::cel::{Environment, Shape};
 
-/// Every record, each after those it is made of.
+/// All record types, each listed after the types of its fields.
 pub const SHAPES: &[Shape] = &[
     asked::KIND,
     asked::RESOURCE,
@@ -35,7 +35,7 @@ pub const SHAPES: &[Shape] = &[
 
 static ENVIRONMENT: LazyLock<Environment> = LazyLock::new(|| Environment::new(SHAPES, VARIABLES));
 
-/// What an expression of a policy may name, before its own variables.
+/// Returns the environment for a policy's expressions, without the policy's own variables.
 #[must_use]
 pub fn environment() -> Environment {
     ENVIRONMENT.clone()

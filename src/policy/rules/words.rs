@@ -1,33 +1,33 @@
-//! Names and reasons that a policy gives.
+//! Validation of the names and reasons in a policy.
 
 use crate::policy::Reason;
 
-/// How a name or a reason is spelled.
+/// Required format of a name or a reason.
 pub(super) struct Spelling {
     pub(super) fits: fn(&str) -> bool,
-    /// What would be accepted.
+    /// Description of the accepted values.
     pub(super) expected: &'static str,
 }
 
-/// The name of a variable, which expressions spell.
+/// Format of a variable name, which expressions use as an identifier.
 pub(super) const IDENTIFIER: Spelling = Spelling {
     fits: is_identifier,
-    expected: "a name of letters, digits and _ that CEL does not reserve, such as \"owner\"",
+    expected: "a name of letters, digits and _ that is not reserved in CEL, such as \"owner\"",
 };
 
-/// The name of a rule or condition.
+/// Format of a rule or condition name.
 pub(super) const NAME: Spelling = Spelling {
     fits: is_name,
     expected: "a name of letters, digits, -, _ and ., such as \"owner-named\"",
 };
 
-/// A reason of the user's own.
+/// Format of a custom reason.
 pub(super) const REASON: Spelling = Spelling {
     fits: |text| is_reason(text) && Reason::ALL.iter().all(|reason| reason.name() != text),
-    expected: "a word of its own in PascalCase, such as \"OwnerMissing\"; not one of firebreak's reasons",
+    expected: "a PascalCase identifier that is not one of firebreak's built-in reasons, such as \"OwnerMissing\"",
 };
 
-/// What is no name in CEL, because it is or may become a word of the language.
+/// Keywords and reserved words of CEL.
 const RESERVED: [&str; 21] = [
     "as",
     "break",
@@ -52,7 +52,7 @@ const RESERVED: [&str; 21] = [
     "while",
 ];
 
-/// The longest part of a qualified name, behind the slash and before it.
+/// Maximum lengths of the name and of the prefix of a qualified name.
 const LONGEST: (usize, usize) = (63, 253);
 
 fn is_identifier(text: &str) -> bool {
@@ -66,7 +66,7 @@ fn is_identifier(text: &str) -> bool {
         && !RESERVED.contains(&text)
 }
 
-/// Whether it is what Kubernetes calls a qualified name.
+/// Whether a string is a Kubernetes qualified name.
 fn is_name(text: &str) -> bool {
     let (domain, name) = text.split_once('/').unwrap_or(("a", text));
     let lower = |it: u8| it.is_ascii_lowercase() || it.is_ascii_digit();
@@ -77,7 +77,8 @@ fn is_name(text: &str) -> bool {
         && is_made(name, |it| it.is_ascii_alphanumeric(), b"-_.")
 }
 
-/// Whether a text is not empty, and made of these letters and, between them, of those signs.
+/// Whether a string is non-empty, consists of allowed characters and separators, and neither starts
+/// nor ends with a separator.
 fn is_made(text: &str, letter: fn(u8) -> bool, signs: &[u8]) -> bool {
     let ends = |it: Option<&u8>| it.is_some_and(|it| letter(*it));
     let bytes = text.as_bytes();
@@ -86,7 +87,7 @@ fn is_made(text: &str, letter: fn(u8) -> bool, signs: &[u8]) -> bool {
         && bytes.iter().all(|it| letter(*it) || signs.contains(it))
 }
 
-/// Whether it is a word in PascalCase.
+/// Whether a string is a PascalCase identifier.
 pub(in crate::policy) fn is_reason(text: &str) -> bool {
     text.len() <= LONGEST.0
         && text.starts_with(|it: char| it.is_ascii_uppercase())
