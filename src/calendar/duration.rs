@@ -1,11 +1,13 @@
-//! Durations as Go writes them: read exactly as Go's `time.ParseDuration` reads, because that is what
-//! the chaos tools do with the same text, and written in the words people use.
+//! Parsing and formatting of Go durations.
+//!
+//! Parsing matches Go's `time.ParseDuration` exactly, because the chaos tools parse the same
+//! strings with it. Formatting is human-readable.
 
 use std::time::Duration;
 
 use thiserror::Error;
 
-/// Units, in nanoseconds. The two spellings of micro differ: U+00B5 and U+03BC.
+/// Accepted units, in nanoseconds. Micro has two spellings: U+00B5 and U+03BC.
 const UNITS: [(&str, u64); 8] = [
     ("ns", 1),
     ("us", 1_000),
@@ -17,62 +19,62 @@ const UNITS: [(&str, u64); 8] = [
     ("h", 3_600_000_000_000),
 ];
 
-/// Units a duration is written in, in milliseconds, largest first.
+/// Units used for formatting, in milliseconds, largest first.
 const WORDS: [(&str, u128); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
-/// The magnitude of the most negative count: 2^63 nanoseconds, about 292 years.
+/// Magnitude of the most negative duration: 2^63 nanoseconds, about 292 years.
 const LIMIT: u64 = 1 << 63;
 
-/// Text that is not a duration.
+/// Error from parsing a duration.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum DurationError {
-    /// Not numbers and units at all.
+    /// The input is not a sequence of numbers with units.
     #[error(
-        "{text:?} is not a duration ({why}); accepted are numbers with the units h, m, s, ms, us or ns, such as \"90s\", \"10m\" or \"1h30m\""
+        "{text:?} is not a duration ({why}); use numbers with the units h, m, s, ms, us or ns, such as \"90s\", \"10m\" or \"1h30m\""
     )]
     Malformed {
-        /// The text.
+        /// The input.
         text: String,
-        /// What is wrong with it.
+        /// Description of the syntax error.
         why: &'static str,
     },
-    /// More than a signed count of nanoseconds holds.
-    #[error("duration {0:?} is too long; at most about 292 years are accepted")]
+    /// The duration overflows a signed 64-bit count of nanoseconds.
+    #[error("duration {0:?} is too long; the maximum is about 292 years")]
     TooLong(String),
-    /// Below zero where time only runs forward.
-    #[error("duration {0:?} is negative; zero or more is accepted")]
+    /// The duration is negative where that is not allowed.
+    #[error("duration {0:?} must not be negative")]
     Negative(String),
 }
 
-/// A signed count of nanoseconds, as Go counts time.
+/// A signed count of nanoseconds, like Go's `time.Duration`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct GoDuration(i64);
 
 impl GoDuration {
-    /// The count itself.
+    /// Returns the duration in nanoseconds.
     #[must_use]
     pub fn nanoseconds(self) -> i64 {
         self.0
     }
 
-    /// Whether any time passes at all.
+    /// Whether the duration is greater than zero.
     #[must_use]
     pub fn is_positive(self) -> bool {
         self.0 > 0
     }
 
-    /// The time that passes: none for a negative count.
+    /// Converts to a `Duration`. A negative value becomes zero.
     #[must_use]
     pub fn as_duration(self) -> Duration {
         Duration::from_nanos(u64::try_from(self.0).unwrap_or(0))
     }
 }
 
-/// Reads a duration exactly as Go's `time.ParseDuration` does.
+/// Parses a duration exactly as Go's `time.ParseDuration` does.
 ///
 /// # Errors
 ///
-/// When Go would refuse the text.
+/// Fails if Go would reject the input.
 pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
     let (negative, mut rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
@@ -82,7 +84,7 @@ pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
         return Ok(GoDuration(0));
     }
     if rest.is_empty() {
-        return Err(malformed(text, "it is empty"));
+        return Err(malformed(text, "empty string"));
     }
     let mut total = 0_u64;
     while !rest.is_empty() {
@@ -98,11 +100,11 @@ pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
         .ok_or_else(|| too_long(text))
 }
 
-/// Reads a duration of our own kinds: Go's syntax, zero or more.
+/// Parses a duration in firebreak's own resources: Go syntax, not negative.
 ///
 /// # Errors
 ///
-/// When the text is not a duration, or is negative.
+/// Fails if the input is not a duration, or is negative.
 pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     let duration = parse_go_duration(text)?;
     if duration.0 < 0 {
@@ -111,8 +113,9 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     Ok(duration.as_duration())
 }
 
-/// Writes a duration with the largest units and without zero parts: `1h30m`, `10m`, `250ms`.
-/// Seconds below two minutes stay seconds (`90s`). What is below a millisecond is rounded up, so that something never reads as nothing.
+/// Formats a duration with the largest units and without zero components: `1h30m`, `10m`, `250ms`.
+/// Durations below two minutes stay in seconds (`90s`). Fractions of a millisecond are rounded up,
+/// so a nonzero duration never prints as zero.
 #[must_use]
 pub fn format_duration(duration: Duration) -> String {
     let mut left = duration.as_nanos().div_ceil(1_000_000);
@@ -130,7 +133,8 @@ pub fn format_duration(duration: Duration) -> String {
     WORDS.into_iter().filter_map(part).collect()
 }
 
-/// One number with its unit at the start of `rest`, in nanoseconds, and what follows it.
+/// Parses one number and its unit from the start of `rest`. Returns nanoseconds and the remaining
+/// input.
 fn part<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> {
     let (whole, after) = split_digits(rest);
     let (fraction, after) = match after.strip_prefix('.') {
@@ -138,19 +142,19 @@ fn part<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> 
         None => ("", after),
     };
     if whole.is_empty() && fraction.is_empty() {
-        return Err(malformed(text, "a number is missing"));
+        return Err(malformed(text, "missing number"));
     }
     let end = after
         .find(|c: char| c == '.' || c.is_ascii_digit())
         .unwrap_or(after.len());
     let (unit, after) = after.split_at(end);
     if unit.is_empty() {
-        return Err(malformed(text, "a unit is missing"));
+        return Err(malformed(text, "missing unit"));
     }
     let (_, unit) = UNITS
         .into_iter()
         .find(|(name, _)| *name == unit)
-        .ok_or_else(|| malformed(text, "a unit is unknown"))?;
+        .ok_or_else(|| malformed(text, "unknown unit"))?;
     let nanoseconds = leading_integer(whole)
         .and_then(|whole| whole.checked_mul(unit))
         .and_then(|whole| whole.checked_add(part_of_unit(fraction, unit)))
@@ -174,8 +178,8 @@ fn leading_integer(digits: &str) -> Option<u64> {
     })
 }
 
-/// The decimals' share of a unit, with Go's own rounding: through a float, cut at the nanosecond.
-/// Digits beyond what a count of 63 bits holds are ignored, as Go ignores them.
+/// Converts the fractional digits of a unit to nanoseconds with Go's rounding: computed as a float,
+/// then truncated. As in Go, digits that overflow 63 bits are ignored.
 #[expect(
     clippy::cast_precision_loss,
     clippy::cast_possible_truncation,

@@ -1,14 +1,14 @@
-//! One field of a cron expression, and six of them together, as robfig/cron reads them.
+//! Parsing of cron fields, compatible with robfig/cron.
 
 use jiff::civil::Date;
 
-/// Names a field may use besides numbers, in order from its smallest value.
+/// Names accepted in place of numbers, in order from the field's minimum value.
 const MONTHS: [&str; 12] = [
     "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
 ];
 const WEEKDAYS: [&str; 7] = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"];
 
-/// What one field may hold.
+/// Allowed values of one field.
 struct Bounds {
     name: &'static str,
     min: u64,
@@ -16,7 +16,7 @@ struct Bounds {
     names: &'static [&'static str],
 }
 
-/// The fields in the order they are written.
+/// Bounds of the six fields, in the order they appear in an expression.
 const BOUNDS: [Bounds; 6] = [
     Bounds {
         name: "second",
@@ -56,7 +56,7 @@ const BOUNDS: [Bounds; 6] = [
     },
 ];
 
-/// Why an item of a field cannot be read.
+/// Error from parsing one comma-separated item of a field.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct BadItem {
     pub(super) item: String,
@@ -65,12 +65,12 @@ pub(super) struct BadItem {
     pub(super) accepted: String,
 }
 
-/// The values one field names.
+/// The set of values that one cron field matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Field {
-    /// Bit n is set when the field names n.
+    /// Bit n is set if the field matches n.
     bits: u64,
-    /// Written as an unstepped `*` or `?`: the field restricts nothing.
+    /// Whether the field is a `*` or `?` without a step, and so unrestricted.
     star: bool,
 }
 
@@ -104,7 +104,8 @@ impl Field {
         63 - i64::from(self.bits.leading_zeros())
     }
 
-    /// The smallest step from one value to the next; none with fewer than two.
+    /// Returns the smallest difference between consecutive values, or `None` if there are fewer
+    /// than two.
     pub(super) fn shortest_step(self) -> Option<i64> {
         self.values()
             .zip(self.values().skip(1))
@@ -138,7 +139,7 @@ impl Bounds {
             _ => String::new(),
         };
         format!(
-            "*, numbers {}-{}{names}, ranges a-b, steps a-b/n and lists of these",
+            "*, numbers {}-{}{names}, ranges a-b, steps a-b/n, or a list of these",
             self.min, self.max
         )
     }
@@ -155,7 +156,8 @@ impl Bounds {
     }
 }
 
-/// An item: `*`, `a`, `a-b`, each with an optional `/n`; `a/n` runs from a to the end.
+/// Parses one item: `*`, `a` or `a-b`, each with an optional `/n`. `a/n` runs from `a` to the
+/// maximum.
 fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
     let (range, step) = match item.split_once('/') {
         Some((range, step)) => (range, Some(number(step)?)),
@@ -165,7 +167,7 @@ fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
         Some((low, high)) => (low, Some(high)),
         None => (range, None),
     };
-    // Whatever follows a star's hyphen goes unread.
+    // Anything after `*-` is ignored.
     let star = low == "*" || low == "?";
     let (start, end) = match high {
         _ if star => (bounds.min, bounds.max),
@@ -178,10 +180,10 @@ fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
         return Err("is out of range");
     }
     if start > end {
-        return Err("runs backward");
+        return Err("starts after it ends");
     }
     if step == 0 {
-        return Err("never steps");
+        return Err("has a step of 0");
     }
     let step_by = usize::try_from(step).unwrap_or(usize::MAX);
     let bits = (start..=end)
@@ -193,13 +195,13 @@ fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
     })
 }
 
-/// A number as Go's `Atoi` reads it, not below zero.
+/// Parses a non-negative number as Go's `Atoi` does.
 fn number(text: &str) -> Result<u64, &'static str> {
     let number: i64 = text.parse().map_err(|_| "is not a number")?;
-    u64::try_from(number).map_err(|_| "is below zero")
+    u64::try_from(number).map_err(|_| "is negative")
 }
 
-/// The six fields of an expression: the civil times it names.
+/// The six fields of a cron expression, which match civil times.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Fields {
     pub(super) second: Field,
@@ -208,12 +210,13 @@ pub(super) struct Fields {
     pub(super) day: Field,
     pub(super) month: Field,
     pub(super) weekday: Field,
-    /// The hour is written with a wildcard or a step: a rhythm rather than a fixed time of day.
+    /// Whether the hour uses a wildcard or a step, so that it is periodic instead of a fixed time
+    /// of day.
     pub(super) hour_is_free: bool,
 }
 
 impl Fields {
-    /// Reads six fields, seconds first.
+    /// Parses six fields, seconds first.
     pub(super) fn read(texts: [&str; 6]) -> Result<Self, BadItem> {
         let [second, minute, hour, day, month, weekday] = &BOUNDS;
         let [seconds, minutes, hours, days, months, weekdays] = texts;
@@ -228,8 +231,8 @@ impl Fields {
         })
     }
 
-    /// Whether the date is one of those named. A star leaves the other day field alone in charge;
-    /// two restricted ones are each enough.
+    /// Whether the date matches. If one day field is a star, the other alone decides. If both are
+    /// restricted, a match of either is enough.
     pub(super) fn has_date(&self, date: Date) -> bool {
         let day = self.day.has(date.day());
         let weekday = self.weekday.has(date.weekday().to_sunday_zero_offset());
@@ -237,7 +240,8 @@ impl Fields {
         self.month.has(date.month()) && if both { day && weekday } else { day || weekday }
     }
 
-    /// Whether any date and time at all is named: lists may be empty, and some months are short.
+    /// Whether any date and time can match. A list may be empty, and a day may not exist in the
+    /// given months.
     pub(super) fn is_possible(&self) -> bool {
         let times = [self.second, self.minute, self.hour, self.month];
         if times.into_iter().any(Field::is_empty) {
@@ -253,7 +257,7 @@ impl Fields {
     }
 
     fn has_calendar_day(&self) -> bool {
-        // A leap year has every date there is.
+        // A leap year contains every possible date.
         const LEAP: i16 = 2028;
         self.month
             .values()

@@ -1,4 +1,4 @@
-//! The shortest time between two ticks of a schedule, without counting them.
+//! Computes the shortest gap between two ticks of a schedule without enumerating the ticks.
 
 use std::time::Duration;
 
@@ -10,13 +10,16 @@ use super::tick::{Clock, Schedule, Ticks};
 
 const DAY: i64 = 86_400;
 
-/// How many days are looked at.
+/// Number of days searched.
 const YEAR: i64 = 366;
 
 impl Schedule {
-    /// The shortest time between two ticks within a year; of ticks further apart, the next two. None
-    /// when it never ticks twice. Never longer than the truth; shorter only where a change of clocks
-    /// takes away one of the two nearest ticks.
+    /// Returns the shortest gap between two ticks within a year. If ticks are further apart than
+    /// that, returns the gap between the next two. Returns `None` if the schedule never ticks
+    /// twice.
+    ///
+    /// The result is never too long. It is too short only if a clock change removes one of the two
+    /// closest ticks.
     #[must_use]
     pub fn shortest_gap(&self, from: Timestamp) -> Option<Duration> {
         let seconds = match &self.ticks {
@@ -30,8 +33,8 @@ impl Schedule {
         u64::try_from(seconds).ok().map(Duration::from_secs)
     }
 
-    /// After how long its ticks come again as they were: a day or a week where neither dates nor
-    /// changes of clocks tell these apart, else a year.
+    /// Returns the period after which the ticks repeat: a day or a week if they depend on neither
+    /// dates nor clock changes, otherwise a year.
     #[must_use]
     pub fn period(&self, from: Timestamp) -> SignedDuration {
         let days = match &self.ticks {
@@ -43,7 +46,7 @@ impl Schedule {
 }
 
 impl Clock {
-    /// The same in days.
+    /// Returns the period after which the ticks repeat, in days.
     fn period(&self, from: Timestamp) -> i64 {
         let fields = &self.fields;
         let is_steady = self.zone.following(from).next().is_none();
@@ -55,7 +58,8 @@ impl Clock {
         }
     }
 
-    /// Candidates: within a minute, an hour, a day; from day to day; over each change of the clock.
+    /// Returns candidates for the shortest gap: within a minute, an hour and a day, between days,
+    /// and across each clock change.
     fn gaps(&self, from: Timestamp) -> Vec<i64> {
         let today = self.zone.to_offset(from).to_datetime(from).date();
         let mut gaps = self.fields.gaps(today);
@@ -69,8 +73,8 @@ impl Clock {
         gaps
     }
 
-    /// From the last tick before a change to the next, and from that to its next; both as the fields
-    /// say and as the walk goes, which here may miss a tick or find one too many.
+    /// Returns the two gaps that follow the last tick before a clock change. Both are computed from
+    /// the fields and also with the robfig/cron search, which may skip or add a tick at a change.
     fn gaps_over(&self, change: Timestamp) -> impl Iterator<Item = i64> {
         let before = change.checked_sub(SignedDuration::from_secs(1)).ok();
         let last = before.and_then(|before| self.previous(before));
@@ -101,7 +105,7 @@ impl Fields {
         [second, minute, hour, day].into_iter().flatten().collect()
     }
 
-    /// The fewest days from one of its days to the next within a year.
+    /// Returns the smallest number of days between two matching dates within a year.
     fn shortest_days(&self, today: Date) -> Option<i64> {
         let mut last = None;
         let mut shortest = None;

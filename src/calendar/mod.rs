@@ -1,8 +1,7 @@
-//! When things happen: durations as Go writes them, ticks of schedules, windows of policies.
+//! Go durations, cron schedules and policy windows.
 //!
-//! It stands above the readers of chaos objects and above the policies because both ask it: a
-//! reader how often a schedule fires and for how long an experiment lasts, a policy whether its
-//! windows are open.
+//! Both the readers of chaos objects and the policies depend on this module: readers for how often
+//! a schedule fires and how long an experiment lasts, policies for whether their windows are open.
 
 pub mod duration;
 pub mod zone;

@@ -1,4 +1,4 @@
-//! How a schedule is written: zone prefix, descriptor or fields.
+//! Schedule syntax: an optional time zone prefix, then a descriptor or cron fields.
 
 use jiff::tz::TimeZone;
 use thiserror::Error;
@@ -7,7 +7,7 @@ use super::duration::{DurationError, parse_go_duration};
 use super::field::{BadItem, Fields};
 use super::zone::{UnknownZone, zone};
 
-/// Whose notation a schedule is written in.
+/// Variant of cron syntax that a schedule uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Dialect {
     /// Five fields: CronJob, Argo, most operators.
@@ -16,77 +16,74 @@ pub enum Dialect {
     Seconds,
     /// Five fields, or six with seconds first.
     ChaosMesh,
-    /// Our own: five fields, no zone in the text; a fixed time happens once where a clock changes.
+    /// firebreak's own syntax: five fields and no time zone prefix. A fixed time fires exactly once
+    /// across a clock change.
     Ours,
 }
 
-/// Text that is not a schedule.
+/// Error from parsing a schedule.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum ScheduleError {
-    /// Not as many fields as the dialect has.
-    #[error("schedule {text:?} has {found} fields; {accepted} are accepted")]
+    /// The number of fields is wrong for the dialect.
+    #[error("schedule {text:?} has {found} fields, but must have {accepted}")]
     FieldCount {
-        /// The text.
+        /// The input.
         text: String,
-        /// How many fields it has.
+        /// Number of fields in the input.
         found: usize,
-        /// What would be accepted.
+        /// Description of the accepted fields.
         accepted: &'static str,
     },
-    /// An item of a field that cannot be read.
-    #[error("schedule {text:?}: {field} {item:?} {why}; accepted are {accepted}")]
+    /// An item of a field is invalid.
+    #[error("schedule {text:?}: {field} {item:?} {why}; use {accepted}")]
     Field {
-        /// The text.
+        /// The input.
         text: String,
-        /// Which field.
+        /// Name of the field.
         field: &'static str,
-        /// The item.
+        /// The invalid item.
         item: String,
-        /// What is wrong with it.
+        /// Reason that the item is invalid.
         why: &'static str,
-        /// What would be accepted.
+        /// Description of the accepted values.
         accepted: String,
     },
-    /// An `@` word that means nothing.
+    /// The `@` descriptor is unknown.
     #[error(
-        "schedule {0:?} is no descriptor; accepted are @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly and @every <duration>"
+        "schedule {0:?} is not a known descriptor; use @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every <duration>"
     )]
     Descriptor(String),
-    /// An `@every` without a duration.
+    /// `@every` is not followed by a valid duration.
     #[error("schedule {text:?}: {source}")]
     Every {
-        /// The text.
+        /// The input.
         text: String,
-        /// What is wrong with the duration.
+        /// Error from parsing the duration.
         source: DurationError,
     },
-    /// A zone prefix without anything after it.
-    #[error(
-        "schedule {0:?} names a time zone and nothing else; a space and a schedule must follow"
-    )]
+    /// Nothing follows the time zone prefix.
+    #[error("schedule {0:?} has only a time zone; a space and a schedule must follow")]
     OnlyZone(String),
-    /// A zone prefix that names no zone.
+    /// The prefix names an unknown time zone.
     #[error("schedule {text:?}: {source}")]
     Zone {
-        /// The text.
+        /// The input.
         text: String,
-        /// What is wrong with the zone.
+        /// Error from looking up the time zone.
         source: UnknownZone,
     },
-    /// A zone prefix where the zone has a field of its own.
-    #[error(
-        "schedule {0:?} names a time zone; accepted are five fields, the zone goes into timeZone"
-    )]
+    /// A time zone prefix is used although the zone has its own field.
+    #[error("schedule {0:?} must not include a time zone; use five fields and set timeZone")]
     Prefixed(String),
 }
 
-/// What a schedule says, read.
+/// A parsed schedule, without its time zone.
 pub(super) enum Rhythm {
     Beat { seconds: i64 },
     Fields(Box<Fields>),
 }
 
-/// Descriptors, and the six fields they stand for.
+/// Descriptors and their equivalent six fields.
 const DESCRIPTORS: [(&str, [&str; 6]); 7] = [
     ("@yearly", ["0", "0", "0", "1", "1", "*"]),
     ("@annually", ["0", "0", "0", "1", "1", "*"]),
@@ -97,7 +94,7 @@ const DESCRIPTORS: [(&str, [&str; 6]); 7] = [
     ("@hourly", ["0", "0", "*", "*", "*", "*"]),
 ];
 
-/// Reads a schedule and the zone it counts in.
+/// Parses a schedule and returns it with its time zone.
 pub(super) fn read(
     text: &str,
     dialect: Dialect,
@@ -125,7 +122,7 @@ pub(super) fn read(
     Ok((rhythm?, zone))
 }
 
-/// The zone a text begins with and what follows it.
+/// Splits off a time zone prefix. Returns the zone name and the rest of the input.
 fn prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
     let Some(rest) = text
         .strip_prefix("TZ=")
@@ -133,14 +130,14 @@ fn prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
     else {
         return Ok(None);
     };
-    // The original crashes without a space.
+    // robfig/cron panics if there is no space.
     let (name, body) = rest
         .split_once(' ')
         .ok_or_else(|| ScheduleError::OnlyZone(text.to_owned()))?;
     Ok(Some((name, body.trim())))
 }
 
-/// The names Go knows besides the database's.
+/// Looks up a time zone, including the special names that Go accepts in addition to IANA names.
 fn zone_of(name: &str, default_zone: &TimeZone) -> Result<TimeZone, UnknownZone> {
     match name {
         "" => Ok(TimeZone::UTC),
@@ -156,7 +153,7 @@ fn descriptor(text: &str) -> Result<Rhythm, ScheduleError> {
             source,
         };
         let duration = parse_go_duration(duration).map_err(every)?.nanoseconds();
-        // Less than a second is a second, and fractions of a second are dropped.
+        // The interval is truncated to whole seconds, with a minimum of one.
         return Ok(Rhythm::Beat {
             seconds: (duration / 1_000_000_000).max(1),
         });
@@ -211,7 +208,7 @@ impl Dialect {
             Self::Standard | Self::Ours => "five (minute, hour, day of month, month, day of week)",
             Self::Seconds => "five or six (second, minute, hour, day of month, month, day of week)",
             Self::ChaosMesh => {
-                "five (minute, hour, day of month, month, day of week), or six with the second first,"
+                "five (minute, hour, day of month, month, day of week), or six with seconds first"
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Hours of the week in which a policy allows chaos.
+//! Weekly hours in which a policy allows chaos.
 
 use jiff::civil::{Date, DateTime, Time, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
@@ -7,26 +7,25 @@ use jiff::{Timestamp, ToSpan};
 use super::span::Span;
 use super::window::WindowError;
 
-/// Minutes of a day.
 const DAY: i64 = 24 * 60;
 
-/// Hours of some days of the week; they may run on into the next day.
+/// A range of hours on some days of the week. The range may extend into the next day.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Opening {
-    /// Empty: every day.
+    /// Days on which the range starts. Empty means every day.
     days: Vec<Weekday>,
-    /// In minutes of the day it opens.
+    /// Start, in minutes since midnight of the starting day.
     from: i64,
     to: i64,
 }
 
 impl Opening {
-    /// Reads hours written as `HH:MM`. `24:00` ends a day; hours that end at or before their
-    /// beginning end on the next day. Without days, every day.
+    /// Parses a range of `HH:MM` times. `24:00` is the end of the day. If `to` is not after `from`,
+    /// the range ends on the next day. An empty `days` means every day.
     ///
     /// # Errors
     ///
-    /// When a text is not a time of day.
+    /// Fails if `from` or `to` is not a time of day.
     pub fn new(days: &[Weekday], from: &str, to: &str) -> Result<Self, WindowError> {
         let begin = minutes(from).ok_or_else(|| WindowError::From(from.to_owned()))?;
         let end = if to == "24:00" {
@@ -43,10 +42,10 @@ impl Opening {
         })
     }
 
-    /// From when until when it is open, of the opening that begins on a date.
+    /// Returns the start and end of the range that starts on `date`.
     ///
-    /// Where the clock goes back, both edges take the reading that opens less; an opening within
-    /// the repeated hour may vanish that day.
+    /// If the clock is set back, each ambiguous bound is resolved so that the range is shorter. A
+    /// range within the repeated hour may be empty on that day.
     pub(super) fn on(&self, date: Date, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
         if !self.days.is_empty() && !self.days.contains(&date.weekday()) {
             return None;
@@ -72,7 +71,8 @@ fn after_midnight(date: Date, minutes: i64) -> Option<DateTime> {
     date.at(0, 0, 0, 0).checked_add(minutes.minutes()).ok()
 }
 
-/// When a wall time happens first and last. One that the clock leaps over happens at the leap.
+/// Returns the first and last occurrence of a wall time. A time that a clock change skips resolves
+/// to the time of the change.
 fn readings(wall: DateTime, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
     match zone.to_ambiguous_timestamp(wall).offset() {
         AmbiguousOffset::Unambiguous { offset } => {

@@ -1,24 +1,24 @@
-//! Stretches of time between two changes of a zone's clock: within one, wall time and elapsed time
-//! run alike.
+//! Intervals between two clock changes of a time zone. Within one, wall time advances with elapsed
+//! time.
 
 use jiff::civil::DateTime;
 use jiff::tz::{Offset, TimeZone};
 use jiff::{SignedDuration, Timestamp};
 
-/// One stretch with a constant offset.
+/// An interval with a constant UTC offset.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Span {
-    /// The change that began it.
+    /// Time of the clock change that starts the interval.
     pub(super) start: Timestamp,
-    /// The change that ends it, if there will be one.
+    /// Time of the clock change that ends the interval, if any.
     pub(super) end: Option<Timestamp>,
     offset: Offset,
-    /// The offset before it.
+    /// Offset before `start`.
     before: Offset,
 }
 
 impl Span {
-    /// The stretch an instant lies in.
+    /// Returns the interval that contains `timestamp`.
     pub(super) fn at(zone: &TimeZone, instant: Timestamp) -> Self {
         let after = instant
             .saturating_add(SignedDuration::from_nanos(1))
@@ -46,19 +46,19 @@ impl Span {
         self.offset.to_timestamp(wall).ok()
     }
 
-    /// The wall times the change at the start leapt over, from and until.
+    /// Returns the range of wall times that the change at `start` skipped.
     pub(super) fn skipped(&self) -> Option<(DateTime, DateTime)> {
         let (from, until) = self.hands();
         (from < until).then_some((from, until))
     }
 
-    /// The wall times the change at the start brought back, from and until.
+    /// Returns the range of wall times that the change at `start` repeats.
     pub(super) fn repeated(&self) -> Option<(DateTime, DateTime)> {
         let (from, until) = self.hands();
         (until < from).then_some((until, from))
     }
 
-    /// Where the hands stood at the start, before and after the change.
+    /// Returns the wall time at `start` under the old and the new offset.
     fn hands(&self) -> (DateTime, DateTime) {
         (
             self.before.to_datetime(self.start),
@@ -67,7 +67,7 @@ impl Span {
     }
 }
 
-/// The second an instant lies in, since the epoch.
+/// Returns the seconds since the epoch, rounded down.
 pub(super) fn whole_second(instant: Timestamp) -> i64 {
     let second = instant.as_second();
     if instant.subsec_nanosecond() < 0 {

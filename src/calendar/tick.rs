@@ -1,11 +1,13 @@
-//! The instants a schedule names; the only door to the `croner` crate.
+//! Computes the ticks of a schedule. This is the only module that uses the `croner` crate.
 //!
-//! Schedules of other tools must be read as those tools read them, and nearly all of them read with
-//! robfig/cron: its notation is in `notation` and `field`, its way of finding the next tick in
-//! `walk`. Our own schedules are written in the same notation and keep the promise its users expect
-//! where a clock changes: a fixed time happens once. What both need besides, the nearest wall time
-//! forward or backward that six plain lists of values name, is `croner`'s part; it never sees the
-//! text as written, and never a time zone, because it reads both differently.
+//! Schedules of other tools must be interpreted as those tools do, and nearly all of them use
+//! robfig/cron. Its syntax is implemented in `notation` and `field`, and its search for the next
+//! tick in `robfig`. firebreak's own schedules use the same syntax, but a fixed time fires exactly
+//! once across a clock change, as users expect.
+//!
+//! `croner` only finds the nearest wall time, forward or backward, that matches six plain lists of
+//! values. It is never given the original expression or a time zone, because it interprets both
+//! differently.
 
 use croner::Cron;
 use croner::parser::{CronParser, Seconds, Year};
@@ -20,13 +22,13 @@ use super::walk;
 
 pub use super::notation::{Dialect, ScheduleError};
 
-/// Days in the five years beyond which a tick counts as never.
+/// Search horizon of five years. A tick beyond it counts as never.
 const FAR: SignedDuration = SignedDuration::from_hours(24 * (365 * 5 + 2));
 
-/// More than any change of clocks.
+/// Upper bound on the size of a clock change.
 const MARGIN: SignedDuration = SignedDuration::from_hours(26);
 
-/// A cron expression in its zone, or a steady beat.
+/// A cron expression with its time zone, or a fixed interval.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Schedule {
     text: String,
@@ -42,23 +44,25 @@ pub(super) enum Ticks {
     Clock(Box<Clock>),
 }
 
-/// The wall times six fields name, in one zone.
+/// Six cron fields, evaluated in one time zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Clock {
     pub(super) fields: Fields,
     pub(super) zone: TimeZone,
-    /// Whether fixed times happen once where a clock changes; other tools skip and repeat them.
+    /// Whether a fixed time fires exactly once across a clock change. Other tools skip or repeat
+    /// it.
     ours: bool,
-    /// The fields as `croner` searches them; none when no date and time fits them.
+    /// The fields compiled for `croner`, or `None` if no date and time matches them.
     search: Option<Cron>,
 }
 
 impl Schedule {
-    /// Reads a schedule in a dialect. `default_zone` counts where the text names none.
+    /// Parses a schedule in the given dialect. `default_zone` applies if the schedule has no time
+    /// zone prefix.
     ///
     /// # Errors
     ///
-    /// When the tool whose dialect it is would refuse the text.
+    /// Fails if the tool that uses this dialect would reject the input.
     pub fn parse(
         text: &str,
         dialect: Dialect,
@@ -87,8 +91,8 @@ impl Schedule {
         })
     }
 
-    /// The same schedule with `@every` counted from an instant, tick k falling k periods after it.
-    /// Without an anchor it counts from wherever it is asked.
+    /// Anchors an `@every` schedule, so that tick k falls k periods after `at`. Without an anchor,
+    /// the interval is counted from the timestamp of each query.
     #[must_use]
     pub fn anchored(mut self, at: Timestamp) -> Self {
         if let Ticks::Beat { anchor, .. } = &mut self.ticks {
@@ -97,19 +101,19 @@ impl Schedule {
         self
     }
 
-    /// Whether it is an `@every` rather than a cron expression.
+    /// Whether this is an `@every` schedule and not a cron expression.
     #[must_use]
     pub fn is_beat(&self) -> bool {
         matches!(self.ticks, Ticks::Beat { .. })
     }
 
-    /// Whether nobody knows when it began: an `@every` without an anchor.
+    /// Whether this is an `@every` schedule without an anchor, whose start is unknown.
     #[must_use]
     pub fn is_adrift(&self) -> bool {
         matches!(self.ticks, Ticks::Beat { anchor: None, .. })
     }
 
-    /// Whether some date and time fits it; the thirtieth of February does not exist.
+    /// Whether any date and time matches. For example, February 30 never does.
     #[must_use]
     pub fn is_possible(&self) -> bool {
         match &self.ticks {
@@ -118,7 +122,7 @@ impl Schedule {
         }
     }
 
-    /// The first tick after an instant; none when there is none within five years.
+    /// Returns the first tick after `timestamp`, or `None` if there is none within five years.
     #[must_use]
     pub fn next_after(&self, instant: Timestamp) -> Option<Timestamp> {
         match &self.ticks {
@@ -127,8 +131,8 @@ impl Schedule {
         }
     }
 
-    /// The last tick at an instant or before; none when there is none within five years. An `@every`
-    /// without an anchor has no past.
+    /// Returns the last tick at or before `timestamp`, or `None` if there is none within five
+    /// years. An unanchored `@every` schedule has no previous tick.
     #[must_use]
     pub fn previous_before_or_at(&self, instant: Timestamp) -> Option<Timestamp> {
         match &self.ticks {
@@ -171,7 +175,7 @@ impl Clock {
         }
     }
 
-    /// The first tick after an instant, found from the fields alone.
+    /// Returns the first tick after `timestamp`, computed from the fields alone.
     pub(super) fn next(&self, instant: Timestamp) -> Option<Timestamp> {
         let limit = instant.checked_add(FAR).ok()?;
         let mut from = Timestamp::from_second(whole_second(instant).checked_add(1)?).ok()?;
@@ -190,7 +194,7 @@ impl Clock {
         None
     }
 
-    /// The last tick at an instant or before, found from the fields alone.
+    /// Returns the last tick at or before `timestamp`, computed from the fields alone.
     pub(super) fn previous(&self, instant: Timestamp) -> Option<Timestamp> {
         let limit = instant.checked_sub(FAR).ok()?;
         let mut until = Timestamp::from_second(whole_second(instant)).ok()?;
@@ -210,7 +214,8 @@ impl Clock {
         None
     }
 
-    /// Whether a fixed time fell into the hour the clock leapt over: it is made up for at once.
+    /// Whether the clock change at the start of `span` skipped a fixed time, which then fires at
+    /// the change.
     fn makes_up(&self, span: &Span) -> bool {
         let skipped = span
             .skipped()
@@ -218,7 +223,8 @@ impl Clock {
         skipped.is_some_and(|(from, until)| self.find_next(from).is_some_and(|time| time < until))
     }
 
-    /// The earliest wall time that counts in a stretch: a fixed time is not repeated.
+    /// Returns the earliest wall time that may fire in `span`, so that a fixed time is not
+    /// repeated.
     fn floor(&self, span: &Span) -> DateTime {
         let repeated = span
             .repeated()
@@ -238,7 +244,8 @@ impl Clock {
     }
 }
 
-/// The fields in the only notation both sides read alike: plain lists.
+/// Compiles the fields for `croner` as plain lists, the only syntax that it interprets the same
+/// way.
 fn search(fields: &Fields) -> Option<Cron> {
     let Fields {
         second,
@@ -257,7 +264,8 @@ fn search(fields: &Fields) -> Option<Cron> {
     parser.parse(&texts.join(" ")).ok()
 }
 
-/// A day field that names no day leaves the choice to the other, as a star does.
+/// Formats a field as a list. An empty day field becomes a star, so that the other day field
+/// decides.
 fn list(field: Field) -> String {
     if field.is_star() || field.is_empty() {
         return "*".to_owned();

@@ -1,9 +1,9 @@
-//! The next tick, found the way robfig/cron finds it.
+//! Port of robfig/cron's search for the next tick.
 //!
-//! The tools whose schedules we read walk the clock: month by month, day by day, hour by hour in
-//! elapsed time, looking at the wall after each step. Where a clock changes that walk has habits no
-//! rule describes (a half-hour change hides a whole hour from it), so it is repeated here step by
-//! step rather than described.
+//! The tools whose schedules firebreak reads advance month by month, day by day and hour by hour in
+//! elapsed time, and check the wall time after each step. Around clock changes this has quirks that
+//! no simple rule describes (a half-hour change makes it miss a whole hour), so the algorithm is
+//! reproduced step by step.
 
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
@@ -13,12 +13,12 @@ use super::field::Fields;
 
 const DAY: i64 = 86_400;
 
-/// How many years ahead are searched.
+/// Number of years searched ahead.
 pub(super) const YEARS: i16 = 5;
 
-/// The first tick after an instant; none when there is none within five years.
+/// Returns the first tick after `after`, or `None` if there is none within five years.
 pub(super) fn next(fields: &Fields, zone: &TimeZone, after: Timestamp) -> Option<Timestamp> {
-    // An empty list of hours would be walked through for five years.
+    // Without this check, an empty list of hours would be searched for five years.
     if !fields.is_possible() {
         return None;
     }
@@ -38,14 +38,14 @@ pub(super) fn next(fields: &Fields, zone: &TimeZone, after: Timestamp) -> Option
     None
 }
 
-/// A place on the walk. Each step answers whether its field matches now; false means that a larger
-/// unit has rolled over and the walk starts again from the month.
+/// Current position of the search. Each step returns true once its field matches, or false if a
+/// larger unit rolled over and the search must restart at the month.
 struct Walk<'a> {
     fields: &'a Fields,
     zone: &'a TimeZone,
-    /// In seconds since the epoch.
+    /// Seconds since the epoch.
     now: i64,
-    /// The smaller units have been set to their beginning, which happens once.
+    /// Whether the smaller units have been reset to their minimum, which happens only once.
     begun: bool,
 }
 
@@ -55,8 +55,8 @@ impl Walk<'_> {
         Some(self.zone.to_offset(now).to_datetime(now))
     }
 
-    /// Moves to a wall time. One that a change of clocks skips or repeats is read with the offset
-    /// in force that many seconds before or after, as Go reads it.
+    /// Moves to a wall time. As in Go, a skipped or repeated time is resolved by reading it as UTC,
+    /// shifting it by the offset at that time, and using the offset in effect at the result.
     fn set(&mut self, wall: DateTime) -> Option<()> {
         let utc = Offset::UTC.to_timestamp(wall).ok()?.as_second();
         let guess = self.offset(utc)?;
@@ -99,11 +99,11 @@ impl Walk<'_> {
             self.begin(self.wall()?.date().at(0, 0, 0, 0))?;
             let (wall, before) = (self.wall()?, self.now);
             self.set(wall.date().tomorrow().ok()?.to_datetime(wall.time()))?;
-            // Midnight may not exist: 23 o'clock goes on, 1 o'clock goes back.
+            // Midnight may not exist: round 23:00 forward and 01:00 back.
             let hour = i64::from(self.wall()?.hour());
             let midnight = if hour > 12 { 24 - hour } else { -hour };
             self.now = self.now.checked_add(midnight * 3_600)?;
-            // A whole day may not exist either; the original never returns then.
+            // A whole day may not exist either. robfig/cron loops forever in that case.
             if self.now <= before {
                 self.now = before.checked_add(DAY)?;
             }
@@ -152,7 +152,7 @@ impl Walk<'_> {
     }
 }
 
-/// The same day of the next month; days that month lacks run on into the one after.
+/// Returns the same day of the next month. Days that the month lacks overflow into the month after.
 fn same_day_next_month(date: Date) -> Option<Date> {
     let first = date.last_of_month().tomorrow().ok()?;
     first

@@ -1,7 +1,7 @@
-//! Windows of a policy: the hours in which chaos is allowed, and the blackouts in which it is not.
+//! Policy windows: the hours in which chaos is allowed, and the blackouts in which it is not.
 //!
-//! Everything is decided on instants. A blackout begins by the clock on the wall and keeps its length
-//! through a change of that clock.
+//! All comparisons use timestamps. A blackout starts at a wall time and keeps its duration across a
+//! clock change.
 
 use std::fmt;
 use std::time::Duration;
@@ -15,111 +15,113 @@ use super::tick::Schedule;
 
 pub use super::opening::Opening;
 
-/// How many openings without a break are followed; more than a year of days.
+/// Maximum number of adjacent ranges of allowed hours to follow. Daily ranges cover more than a
+/// year.
 const OPENINGS: usize = 400;
 
-/// How many closures in a row are followed.
+/// Maximum number of consecutive closed periods to follow.
 const CLOSURES: usize = 64;
 
-/// How many days ahead an opening is looked for: a week, and one more that a change of clocks took.
+/// Number of days searched for the next allowed hours: one week, plus another in case a clock
+/// change removes them.
 const AHEAD: i64 = 15;
 
-/// Text or times that make no window.
+/// Error from building a window.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum WindowError {
-    /// The beginning of hours.
-    #[error("from {0:?} is not a time of day; 00:00 to 23:59 is accepted")]
+    /// The start of the allowed hours is invalid.
+    #[error("from {0:?} is not a time of day; use 00:00 to 23:59")]
     From(String),
-    /// The end of hours.
-    #[error("to {0:?} is not a time of day; 00:00 to 24:00 is accepted")]
+    /// The end of the allowed hours is invalid.
+    #[error("to {0:?} is not a time of day; use 00:00 to 24:00")]
     To(String),
-    /// The beginning of a blackout.
+    /// The schedule of a blackout is invalid.
     #[error(transparent)]
     Schedule(#[from] ScheduleError),
-    /// A blackout on a date that never comes.
-    #[error("schedule {0:?} names no date that ever comes; a day that some month has is accepted")]
+    /// The schedule of a blackout matches no date.
+    #[error("schedule {0:?} never matches a date; use a day that exists in the month")]
     Impossible(String),
-    /// A blackout that begins at no time of day.
-    #[error("schedule {0:?} counts from no fixed time; five cron fields are accepted")]
+    /// The schedule of a blackout is an `@every` interval, which has no fixed start time.
+    #[error("schedule {0:?} has no fixed start time; use five cron fields")]
     Beat(String),
-    /// A blackout that takes no time.
-    #[error("duration \"0s\" closes nothing; more than zero is accepted")]
+    /// The duration of a blackout is zero.
+    #[error("duration \"0s\" must be greater than zero")]
     NoTime,
-    /// A blackout that ends before it begins.
-    #[error("to {to:?} is not after from {from:?}; a later time is accepted")]
+    /// A blackout does not end after it starts.
+    #[error("to {to:?} must be later than from {from:?}")]
     Backward {
-        /// When it begins.
+        /// Start of the blackout.
         from: String,
-        /// When it ends.
+        /// End of the blackout.
         to: String,
     },
 }
 
-/// When a policy allows chaos.
+/// The times at which a policy allows chaos.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Windows {
-    /// Where the hours are read.
+    /// Time zone of the allowed hours.
     pub zone: TimeZone,
-    /// The hours allowed; empty: all.
+    /// Allowed hours. Empty means all hours.
     pub allow: Vec<Opening>,
-    /// What closes them.
+    /// Blackouts, which override the allowed hours.
     pub blackouts: Vec<Blackout>,
 }
 
-/// A time in which no chaos may run.
+/// A period in which no chaos may run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Blackout {
-    /// Its name, for messages.
+    /// Name used in messages.
     pub name: String,
-    /// When it is.
+    /// Times at which the blackout applies.
     pub period: Period,
-    /// Whether what runs when it begins is stopped.
+    /// Whether running chaos is stopped when the blackout starts.
     pub halt_running: bool,
 }
 
-/// When a blackout is.
+/// The times at which a blackout applies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Period {
-    /// From each tick on, for a time.
+    /// Starts at each tick and lasts for a fixed duration.
     Recurring {
-        /// When it begins.
+        /// Schedule of the start times.
         schedule: Schedule,
-        /// How long it lasts.
+        /// Duration of each occurrence.
         duration: Duration,
     },
-    /// Once.
+    /// Occurs once.
     Once {
-        /// When it begins.
+        /// Start, inclusive.
         from: Timestamp,
-        /// When it has ended.
+        /// End, exclusive.
         to: Timestamp,
     },
 }
 
-/// What keeps chaos out.
+/// Reason that chaos is not allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Closure {
-    /// The hours allowed do not hold now.
+    /// The time is outside the allowed hours.
     OutsideHours,
-    /// A blackout, by name.
+    /// The named blackout is in effect.
     Blackout(String),
 }
 
-/// Chaos is not allowed now.
+/// A current period in which chaos is not allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Closed {
-    /// Why.
+    /// Reason that chaos is not allowed.
     pub by: Closure,
-    /// When it will be allowed again; none when that is not in sight.
+    /// Time at which chaos is allowed again, or `None` if the search finds no such time.
     pub until: Option<Timestamp>,
 }
 
-/// Chaos will not be allowed.
+/// The point from which chaos is no longer allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Closing {
-    /// Why.
+    /// Reason that the window closes.
     pub by: Closure,
-    /// From when on.
+    /// Time at which the window closes.
     pub at: Timestamp,
 }
 
@@ -133,11 +135,12 @@ impl fmt::Display for Closure {
 }
 
 impl Period {
-    /// A blackout of ours: it begins by five cron fields in a zone.
+    /// Creates a recurring blackout from five cron fields in `zone`.
     ///
     /// # Errors
     ///
-    /// When the schedule cannot be read, never comes or counts from nowhere, or no time is taken.
+    /// Fails if the schedule is invalid, never fires or is an `@every` interval, or if the duration
+    /// is zero.
     pub fn recurring(text: &str, zone: &TimeZone, duration: Duration) -> Result<Self, WindowError> {
         let schedule = Schedule::parse(text, Dialect::Ours, zone)?;
         if schedule.is_beat() {
@@ -152,11 +155,11 @@ impl Period {
         Ok(Self::Recurring { schedule, duration })
     }
 
-    /// A blackout that happens once.
+    /// Creates a one-time blackout.
     ///
     /// # Errors
     ///
-    /// When it ends before it begins.
+    /// Fails unless `to` is after `from`.
     pub fn once(from: Timestamp, to: Timestamp) -> Result<Self, WindowError> {
         if to <= from {
             return Err(WindowError::Backward {
@@ -167,8 +170,8 @@ impl Period {
         Ok(Self::Once { from, to })
     }
 
-    /// When it ends, if an instant lies in it. A beat that nobody knows the start of may always be
-    /// in it, and ends out of sight.
+    /// Returns the end of the occurrence that contains `timestamp`, if any. An unanchored `@every`
+    /// schedule may be in effect at any time, so it is treated as never ending.
     fn end_at(&self, instant: Timestamp) -> Option<Timestamp> {
         match self {
             Self::Recurring { schedule, .. } if schedule.is_adrift() => Some(Timestamp::MAX),
@@ -180,7 +183,7 @@ impl Period {
         }
     }
 
-    /// When it begins next.
+    /// Returns the next start after `timestamp`.
     fn start_after(&self, instant: Timestamp) -> Option<Timestamp> {
         match self {
             Self::Recurring { schedule, duration } => {
@@ -192,7 +195,7 @@ impl Period {
 }
 
 impl Windows {
-    /// Whether chaos is not allowed at an instant: why, and until when.
+    /// Returns why and until when chaos is not allowed at `now`, or `None` if it is allowed.
     #[must_use]
     pub fn closed(&self, now: Timestamp) -> Option<Closed> {
         let (by, end) = self.closure_at(now)?;
@@ -200,15 +203,15 @@ impl Windows {
             let (_, next) = self.closure_at((*end)?)?;
             Some(next)
         };
-        // One closure may end inside another: the last in the row counts.
+        // A closed period may end inside another, so use the end of the last one in the chain.
         let mut row = std::iter::successors(Some(end), next).take(CLOSURES + 1);
         let last = row.by_ref().take(CLOSURES).last().flatten();
         let until = last.filter(|end| row.next().is_none() && *end < Timestamp::MAX);
         Some(Closed { by, until })
     }
 
-    /// Whether something that starts now and lasts `duration` would still run when chaos is no
-    /// longer allowed: why, and from when on. Ending at the very moment is in time.
+    /// Returns why and when the window closes while something that starts at `now` and lasts
+    /// `duration` is still running. Ending exactly when the window closes is allowed.
     #[must_use]
     pub fn closes_within(&self, now: Timestamp, duration: Duration) -> Option<Closing> {
         if let Some((by, _)) = self.closure_at(now) {
@@ -229,15 +232,15 @@ impl Windows {
         Some(first).filter(|first| first.at < later(now, duration))
     }
 
-    /// The blackouts an instant lies in.
+    /// Returns the blackouts in effect at `now`.
     pub fn blackouts_at(&self, now: Timestamp) -> impl Iterator<Item = &Blackout> {
         self.blackouts
             .iter()
             .filter(move |blackout| blackout.period.end_at(now).is_some())
     }
 
-    /// Why chaos is not allowed at an instant, and when that reason ends: of several blackouts the
-    /// longest, and hours only where there is no blackout.
+    /// Returns why chaos is not allowed at `now`, and when that reason ends. Blackouts take
+    /// precedence over allowed hours, and the blackout that ends last is reported.
     fn closure_at(&self, now: Timestamp) -> Option<(Closure, Option<Timestamp>)> {
         let ends = self
             .blackouts
@@ -250,15 +253,15 @@ impl Windows {
         closed.then(|| (Closure::OutsideHours, self.next_opening(now)))
     }
 
-    /// When the hours end that an instant lies in, following those that go on without a break; none
-    /// when there is no end in sight.
+    /// Returns the end of the allowed hours that contain `now`, following adjacent ranges. Returns
+    /// `None` if no end is found.
     fn close_of_hours(&self, now: Timestamp) -> Option<Timestamp> {
         let open = std::iter::successors(Some(now), |end| self.open_until(*end));
         let ends: Vec<_> = open.skip(1).take(OPENINGS).collect();
         ends.last().copied().filter(|_| ends.len() < OPENINGS)
     }
 
-    /// The latest end of an opening that an instant lies in.
+    /// Returns the latest end of the allowed ranges that contain `now`.
     fn open_until(&self, now: Timestamp) -> Option<Timestamp> {
         let openings = self.openings(now, -1..1);
         openings
@@ -274,7 +277,7 @@ impl Windows {
             .min()
     }
 
-    /// The openings that begin some days around an instant.
+    /// Returns the allowed ranges that start on the given days, counted from the date of `now`.
     fn openings(
         &self,
         now: Timestamp,

@@ -1,32 +1,32 @@
-//! Time zones, always from the database compiled in: a minimal image has no zone files, and a verdict
-//! must not depend on the host it was reached on.
+//! Time zone lookup in the bundled database. A minimal image has no zoneinfo files, and a verdict
+//! must not depend on the host that computes it.
 
 use std::sync::LazyLock;
 
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use thiserror::Error;
 
-/// The bundled database; it keeps every zone it has parsed.
+/// The bundled database, which caches every zone it has parsed.
 static ZONES: LazyLock<TimeZoneDatabase> = LazyLock::new(TimeZoneDatabase::bundled);
 
-/// Names longer than this are no slip of the pen.
+/// Longer names are not treated as typos.
 const LONGEST_NAME: usize = 40;
 
-/// A name that no zone has.
+/// Error for an unknown time zone name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("{name:?} is not a time zone; accepted are IANA names such as {hint:?}")]
+#[error("{name:?} is not a time zone; use an IANA name such as {hint:?}")]
 pub struct UnknownZone {
-    /// The name as written.
+    /// The name that was looked up.
     pub name: String,
-    /// The nearest name there is.
+    /// The most similar valid name.
     pub hint: String,
 }
 
-/// The zone of that IANA name, spelled exactly: a zone file is found by its exact name too.
+/// Looks up a time zone by IANA name. The name must match exactly, as it must for a zoneinfo file.
 ///
 /// # Errors
 ///
-/// When there is no such zone; the error suggests the nearest.
+/// Fails if there is no such zone. The error suggests the most similar name.
 pub fn zone(name: &str) -> Result<TimeZone, UnknownZone> {
     match ZONES.get(name) {
         Ok(zone) if zone.iana_name() == Some(name) => Ok(zone),
@@ -37,7 +37,7 @@ pub fn zone(name: &str) -> Result<TimeZone, UnknownZone> {
     }
 }
 
-/// The known name most like `name`: the same city, or the fewest letters to change.
+/// Returns the zone name most similar to `name`, by edit distance to the full name or to its city.
 fn nearest(name: &str) -> String {
     if name.is_empty() || name.len() > LONGEST_NAME {
         return "Europe/Prague".to_owned();
@@ -54,7 +54,7 @@ fn unlikeness(name: &str, known: &str) -> usize {
     distance(name, known).min(distance(name, city).saturating_add(1))
 }
 
-/// How many letters to insert, delete or change to make one text the other.
+/// Returns the Levenshtein distance between two strings.
 fn distance(left: &str, right: &str) -> usize {
     let mut row: Vec<usize> = (0..=right.len()).collect();
     for (above, letter) in left.bytes().enumerate() {

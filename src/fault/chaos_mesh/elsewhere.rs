@@ -1,5 +1,5 @@
-//! The kinds of Chaos Mesh whose victims are not pods of this cluster: machines of a cloud,
-//! machines with an agent, other clusters.
+//! Chaos Mesh kinds whose targets are not pods in this cluster: cloud instances, machines with an
+//! agent, and remote clusters.
 
 use super::kinds::action;
 use super::lint::lacks;
@@ -9,8 +9,8 @@ use crate::fault::{
 };
 use crate::object::{Field, Object};
 
-/// How the clouds name a machine: the kind, and the end of the name that a Node carries in
-/// `spec.providerID`, with the fields of the chaos object in braces.
+/// Suffix of a Node's `spec.providerID` for each cloud kind. Names in braces are fields of the
+/// chaos object.
 const MACHINES: &[(&str, &str)] = &[
     ("AWSChaos", "/{ec2Instance}"),
     (
@@ -21,8 +21,8 @@ const MACHINES: &[(&str, &str)] = &[
     ("GCPChaos", "//{project}/{zone}/{instance}"),
 ];
 
-/// Reads AWSChaos, AzureChaos and GCPChaos. Each names a machine, and those that detach a disk the
-/// one it is attached to: every pod that runs there is in reach.
+/// Reads AWSChaos, AzureChaos and GCPChaos. Each names an instance (for disk actions, the one the
+/// disk is attached to), and every pod on that instance is a candidate.
 pub(super) fn read_cloud(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let row = action(site)?;
     let harm = Harm {
@@ -45,20 +45,20 @@ pub(super) fn read_cloud(site: &Site<'_>, found: &mut Found) -> Result<(), Unrea
     Ok(())
 }
 
-/// The end of the name that the provider has for the machine of `site`.
+/// Returns the provider ID suffix of the instance that `chaos` targets.
 fn machine(site: &Site<'_>) -> Result<String, Unreadable> {
     let rows = MACHINES.iter().filter(|(kind, _)| *kind == site.kind.name);
     let pattern = rows.map(|(_, pattern)| *pattern).collect::<String>();
     let mut name = String::new();
     for (index, part) in pattern.split(['{', '}']).enumerate() {
-        // Every second part is a field.
+        // Odd parts are field names.
         name += if index % 2 == 0 {
             part
         } else {
             let field = site.spec.get(part);
             let written = field.required_text()?;
             if written.is_empty() {
-                return Err(field.unreadable("what the cloud calls the machine"));
+                return Err(field.unreadable("the cloud provider's identifier of the instance"));
             }
             written
         };
@@ -66,20 +66,20 @@ fn machine(site: &Site<'_>) -> Result<String, Unreadable> {
     Ok(name.to_lowercase())
 }
 
-/// Reads PhysicalMachineChaos, whose machines no Kubernetes object describes further.
+/// Reads a PhysicalMachineChaos. No Kubernetes object describes its machines any further.
 pub(super) fn read_machine(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let action = site.spec.get("action").required_text()?;
     let selector = site.spec.get("selector");
     let what = match (shown(&site.spec.get("address")), selector.is_set()) {
-        (Some(address), _) => format!("{action} attacks the machines at {address}"),
-        (None, true) => format!("{action} attacks machines by selector"),
-        (None, false) => return Err(selector.unreadable("a selector, or addresses")),
+        (Some(address), _) => format!("{action} targets the machines at {address}"),
+        (None, true) => format!("{action} targets machines by selector"),
+        (None, false) => return Err(selector.unreadable("a selector or addresses")),
     };
     let everywhere = ["namespaces", "physicalMachines"];
     if selector.is_set() && everywhere.iter().all(|key| lacks(&selector.get(key))) {
         found.note(
             selector.get("namespaces").path(),
-            "without namespaces the machines of all namespaces are selected",
+            "without namespaces, machines in all namespaces are selected",
         );
     }
     let harm = Harm::new(Action::MachineFault, Effect::Down, Intensity::default());
@@ -87,13 +87,13 @@ pub(super) fn read_machine(site: &Site<'_>, found: &mut Found) -> Result<(), Unr
     Ok(())
 }
 
-/// The cluster another one injects into, where `spec` names one.
+/// Returns an unknown target if `spec` sets `remoteCluster`.
 pub(super) fn remote_cluster(spec: &Field<'_>) -> Result<Option<Aim>, Unreadable> {
     let field = spec.get("remoteCluster");
     let name = field.text()?.filter(|name| !name.is_empty());
     Ok(name.map(|name| {
         Aim::Unknown(format!(
-            "it is carried out in the remote cluster \"{name}\", not here"
+            "the experiment runs in the remote cluster \"{name}\""
         ))
     }))
 }
@@ -106,39 +106,41 @@ fn shown(field: &Field<'_>) -> Option<String> {
     (!texts.is_empty()).then(|| texts.join(" "))
 }
 
-/// Reads a RemoteCluster: through it other objects inject where nothing here can see it.
+/// Reads a RemoteCluster, which lets other objects inject faults into a cluster that firebreak
+/// cannot observe.
 pub(in crate::fault) fn read_cluster(object: &Object) -> Reading {
     let spec = object.spec();
     let place = spec.get("namespace").text()?.unwrap_or_default();
-    let what =
-        format!("it lets experiments run in another cluster, from namespace \"{place}\" there");
+    let what = format!(
+        "the RemoteCluster lets experiments run in another cluster, from its namespace \"{place}\""
+    );
     let mut found = Found::default();
     found.faults.push(Fault::untold(spec.path(), what));
     Ok(Some(found.experiment(object)))
 }
 
-/// Reads a kind that hurts nothing by itself.
+/// Reads a kind that injects no fault by itself.
 pub(in crate::fault) fn read_harmless(object: &Object) -> Reading {
     let mut found = Found::default();
     let address = object.spec().get("address");
     if address.text()?.is_some() {
         found.note(
             address.path(),
-            "experiments that run already will recover at the address written here",
+            "experiments that are already running will be recovered at this address",
         );
     }
     Ok(Some(found.experiment(object)))
 }
 
-/// Reads a StatusCheck, which may do more than check.
+/// Reads a StatusCheck, whose HTTP request may have side effects.
 pub(in crate::fault) fn read_check(object: &Object) -> Reading {
     let mut found = Found::default();
     found.faults.extend(request(&object.spec())?);
     Ok(Some(found.experiment(object)))
 }
 
-/// What a check of a status asks a server to do, where it does not only look. Patroni lets another member lead when it is
-/// asked by a POST, and so do others.
+/// Returns a fault if a status check uses a method other than GET. For example, a POST makes
+/// Patroni and similar tools change the primary.
 pub(super) fn request(check: &Field<'_>) -> Result<Option<Fault>, Unreadable> {
     let http = check.get("http");
     let method = http.get("method").text()?.unwrap_or_default();
@@ -146,7 +148,7 @@ pub(super) fn request(check: &Field<'_>) -> Result<Option<Fault>, Unreadable> {
         return Ok(None);
     }
     let url = http.get("url").text()?.unwrap_or_default();
-    let what = format!("what {method} {url} does cannot be told (GET only looks)");
+    let what = format!("the effect of {method} {url} is unknown (only GET is read-only)");
     Ok(Some(Fault::untold(http.path(), what)))
 }
 

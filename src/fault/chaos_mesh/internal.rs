@@ -1,5 +1,5 @@
-//! The objects that Chaos Mesh writes for itself. Written by hand, they inject without an
-//! experiment, a selector or a check of permissions.
+//! Objects that Chaos Mesh creates internally. If a user creates one directly, it injects faults
+//! without an experiment, a selector or a permission check.
 
 use super::network::{blocks, isolation, narrow};
 use super::pods::effect_at;
@@ -12,7 +12,7 @@ use crate::fault::{
 };
 use crate::object::{Field, Object};
 
-/// What the rules of an object do, each with the path of its rule.
+/// The impact of each rule of an object, with the rule's field path.
 type Harms = Vec<(String, Harm)>;
 
 /// Reads a PodNetworkChaos.
@@ -78,7 +78,7 @@ pub(in crate::fault) fn read_http(object: &Object) -> Reading {
     })
 }
 
-/// Reads a WorkflowNode, which the controller turns into the object it embeds.
+/// Reads a WorkflowNode, from which the controller creates the embedded object.
 pub(in crate::fault) fn read_node(object: &Object) -> Reading {
     let spec = object.spec();
     let mut found = Found::default();
@@ -87,7 +87,7 @@ pub(in crate::fault) fn read_node(object: &Object) -> Reading {
         spec.get("children").items()?.len() + spec.get("conditionalBranches").items()?.len();
     if starts > 0 {
         let workflow = spec.get("workflowName").text()?.unwrap_or_default();
-        let what = format!("it starts templates of Workflow \"{workflow}\"");
+        let what = format!("the WorkflowNode starts templates of Workflow \"{workflow}\"");
         let harm = Harm::new(
             Action::ArbitraryCode,
             Effect::Corrupting,
@@ -103,7 +103,7 @@ pub(in crate::fault) fn read_node(object: &Object) -> Reading {
     Ok(Some(found.experiment(object)))
 }
 
-/// The rules of an internal object, each a harm to the pod of the same namespace and name.
+/// Reads an internal object. Each of its rules affects the pod with the same namespace and name.
 fn on_its_pod(object: &Object, harms: fn(&Field<'_>) -> Result<Harms, Unreadable>) -> Reading {
     let spec = object.spec();
     let mut found = Found::default();

@@ -1,4 +1,4 @@
-//! Chaos Mesh's experiment kinds and their actions, as tables.
+//! Tables of Chaos Mesh experiment kinds and their actions.
 
 use super::site::{Found, Site};
 use super::{elsewhere, network, pods, stress};
@@ -6,38 +6,38 @@ use crate::fault::{Action, Effect, Unreadable};
 
 /// An experiment kind.
 pub(super) struct Kind {
-    /// As objects write it.
+    /// Value of `kind`.
     pub(super) name: &'static str,
     /// The field of a Schedule or Workflow template that embeds its spec.
     pub(super) embed: &'static str,
-    /// Reads its spec.
+    /// Reader of the spec.
     pub(super) read: fn(&Site<'_>, &mut Found) -> Result<(), Unreadable>,
-    /// The fields of its spec.
+    /// Valid fields of the spec.
     pub(super) fields: &'static [&'static str],
 }
 
 impl Kind {
-    /// The kind of this name.
+    /// Looks up a kind by name.
     pub(super) fn named(name: &str) -> Option<&'static Self> {
         KINDS.iter().find(|kind| kind.name == name)
     }
 
-    /// The names of all kinds, as an error lists them.
+    /// Returns the names of all kinds, comma-separated for error messages.
     pub(super) fn names() -> String {
         let names: Vec<&str> = KINDS.iter().map(|kind| kind.name).collect();
         names.join(", ")
     }
 }
 
-/// Stands for fields that are not checked.
+/// Placeholder for a kind whose fields are not checked.
 pub(super) const ANY_FIELD: &[&str] = &["*"];
 
-/// A list of names.
+/// Builds a slice of strings from identifiers.
 macro_rules! names {
     ($($name:ident)+) => { &[$(stringify!($name)),+] };
 }
 
-/// All of them.
+/// All experiment kinds.
 pub(super) const KINDS: &[Kind] = &[
     Kind {
         name: "PodChaos",
@@ -149,25 +149,25 @@ pub(super) const KINDS: &[Kind] = &[
         name: "PhysicalMachineChaos",
         embed: "physicalmachineChaos",
         read: elsewhere::read_machine,
-        // The blocks named like the actions are many, and none of them changes the victim.
+        // There is a block for each of the many actions, and none of them changes the target.
         fields: ANY_FIELD,
     },
 ];
 
-/// What an action of a kind does.
+/// The effect of one action of a kind.
 pub(super) struct Row {
     kind: &'static str,
-    /// As objects write it; empty for kinds without actions.
+    /// Value of `spec.action`. Empty for kinds without actions.
     written: &'static str,
-    /// What it is called here.
+    /// The corresponding firebreak action.
     pub(super) action: Action,
-    /// What it does to a pod it hits.
+    /// Effect on an affected pod.
     pub(super) effect: Effect,
-    /// Whether it acts in an instant. Duration and pause do nothing for such actions.
+    /// Whether the action is instantaneous, so that duration and pausing do not apply.
     pub(super) one_shot: bool,
 }
 
-/// Actions that last.
+/// Defines an action that lasts for a duration.
 const fn row(kind: &'static str, written: &'static str, action: Action, effect: Effect) -> Row {
     Row {
         kind,
@@ -178,7 +178,7 @@ const fn row(kind: &'static str, written: &'static str, action: Action, effect: 
     }
 }
 
-/// Actions that act in an instant.
+/// Defines an instantaneous action.
 const fn once(kind: &'static str, written: &'static str, action: Action) -> Row {
     Row {
         one_shot: true,
@@ -186,7 +186,7 @@ const fn once(kind: &'static str, written: &'static str, action: Action) -> Row 
     }
 }
 
-/// The actions of all kinds but NetworkChaos, StressChaos and PhysicalMachineChaos, which combine
+/// Actions of all kinds except NetworkChaos, StressChaos and PhysicalMachineChaos, which combine
 /// several.
 const ACTIONS: &[Row] = &[
     once("PodChaos", "pod-kill", Action::PodKill),
@@ -240,7 +240,7 @@ const ACTIONS: &[Row] = &[
     row("GCPChaos", "disk-loss", Action::VolumeLoss, Effect::Down),
 ];
 
-/// What the action that `site` names does.
+/// Looks up the action that `chaos` specifies.
 pub(super) fn action(site: &Site<'_>) -> Result<&'static Row, Unreadable> {
     let rows = || ACTIONS.iter().filter(|row| row.kind == site.kind.name);
     let field = site.spec.get("action");

@@ -1,4 +1,4 @@
-//! What the API server or Chaos Mesh would drop, default or refuse without telling the author.
+//! Finds fields that the API server or Chaos Mesh would silently drop, default or reject.
 
 use std::collections::BTreeSet;
 
@@ -11,17 +11,18 @@ use super::site::{Found, Site};
 use crate::fault::Unreadable;
 use crate::object::{Field, LAST_APPLIED, Object};
 
-/// The field by which documents from before 2.0 recur.
+/// Field that made an experiment recur before Chaos Mesh 2.0.
 const SCHEDULER: &str = "scheduler";
 
-/// Kinds that had another name.
+/// Renamed kinds: the old name and the current one.
 const RENAMED: &[(&str, &str)] = &[("IoChaos", "IOChaos"), ("AwsChaos", "AWSChaos")];
 
-/// Checks a spec for what would be dropped. What its author relies on is refused, the rest noted.
+/// Checks a spec for fields that would be dropped. Those that the author relies on are rejected,
+/// and the rest get a note.
 pub(super) fn spec(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
     for key in site.spec.keys()? {
         if key != SCHEDULER && !knows(site.kind, key) {
-            let dropped = "an unknown field, which the API server drops";
+            let dropped = "unknown field; the API server drops it";
             found.note(site.spec.get(key).path(), dropped);
         }
     }
@@ -32,7 +33,8 @@ pub(super) fn spec(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable>
     Ok(())
 }
 
-/// Says why selectors reach everywhere that should have been given a namespace on their way here.
+/// Adds a note for each selector that matches all namespaces because its namespace was not
+/// defaulted during admission.
 pub(super) fn without_namespaces(site: &Site<'_>, found: &mut Found) {
     if site.kind.fields == ANY_FIELD {
         return;
@@ -40,20 +42,20 @@ pub(super) fn without_namespaces(site: &Site<'_>, found: &mut Found) {
     for selector in selectors(&site.spec) {
         let namespaces = selector.get("namespaces");
         if lacks(&namespaces) && lacks(&selector.get("pods")) {
-            let message = "Chaos Mesh's own webhook has named none, so that this selects in all of them: name those that are meant";
+            let message = "the Chaos Mesh webhook did not set a namespace, so this selects pods in all namespaces; list the intended ones";
             found.note(namespaces.path(), message);
         }
     }
 }
 
-/// Whether a list or a map is not there, or has nothing in it.
+/// Whether a list or map is missing or empty.
 pub(super) fn lacks(field: &Field<'_>) -> bool {
     field.value().is_none_or(|value| {
         value.as_array().is_some_and(Vec::is_empty) || value.as_object().is_some_and(Map::is_empty)
     })
 }
 
-/// Checks the document that was last applied, of which the object may be a pruned copy.
+/// Checks the last-applied configuration, because the object itself may have been pruned.
 pub(super) fn last_applied(object: &Object, found: &mut Found) {
     let document = object.annotation(LAST_APPLIED).map(serde_json::from_str);
     let Some(Ok::<Value, _>(document)) = document else {
@@ -69,7 +71,7 @@ pub(super) fn last_applied(object: &Object, found: &mut Found) {
     }
 }
 
-/// Refuses the recurrence that is not there any more, and conditions that are misspelt.
+/// Rejects the removed `scheduler` field and misspelled selector fields.
 fn refuse_dropped(spec: &Field<'_>, kind: &Kind, found: &mut Found) {
     let scheduler = spec.get(SCHEDULER);
     if scheduler.is_set() {
@@ -77,8 +79,8 @@ fn refuse_dropped(spec: &Field<'_>, kind: &Kind, found: &mut Found) {
         let written = cron.map_or_else(String::new, |cron| format!("\"{cron}\", "));
         found.refuse(Unreadable::new(
             scheduler.path(),
-            format!("{written}a recurrence that Chaos Mesh 2 drops: this would run once, now"),
-            "kind Schedule, which recurs, or no scheduler",
+            format!("{written}a recurrence that Chaos Mesh 2 drops (the experiment would run once, immediately)"),
+            "kind Schedule for recurring chaos, or no scheduler",
         ));
     }
     if kind.fields == ANY_FIELD {
@@ -91,7 +93,7 @@ fn refuse_dropped(spec: &Field<'_>, kind: &Kind, found: &mut Found) {
     }
 }
 
-/// The selectors that a spec has: its own, and that of the other side.
+/// Returns the selectors of a spec: its own and that of its `target`.
 fn selectors<'a>(spec: &Field<'a>) -> impl Iterator<Item = Field<'a>> {
     let holders = [spec.clone(), spec.get("target")].into_iter();
     let holders = holders.filter(Field::is_set);
@@ -99,7 +101,7 @@ fn selectors<'a>(spec: &Field<'a>) -> impl Iterator<Item = Field<'a>> {
     selectors.filter(Field::is_set)
 }
 
-/// The specs of experiment kinds, wherever a Schedule or a Workflow embeds them.
+/// Returns all experiment specs embedded in a Schedule or Workflow, at any depth.
 fn embedded_specs<'a>(spec: &Field<'a>) -> Vec<(&'static Kind, Field<'a>)> {
     let mut specs = Vec::new();
     let mut holders = vec![spec.clone()];
@@ -118,7 +120,7 @@ fn is_object(field: &Field<'_>) -> bool {
     field.value().is_some_and(Value::is_object)
 }
 
-/// The name that a kind of another time or group has today.
+/// Returns the current name of a kind from an older version or another API group.
 pub(super) fn current_kind(kind: &str) -> Option<&'static str> {
     let renamed = RENAMED.iter().find(|(old, _)| *old == kind);
     renamed
@@ -126,7 +128,7 @@ pub(super) fn current_kind(kind: &str) -> Option<&'static str> {
         .or_else(|| Some(Kind::named(kind)?.name))
 }
 
-/// Notes the specs under `holder` that are there beside the one in use.
+/// Adds a note for each spec under `parent` other than the one in use.
 pub(super) fn unused_specs(holder: &Field<'_>, used: &str, found: &mut Found) {
     let embeds = KINDS
         .iter()
@@ -134,9 +136,12 @@ pub(super) fn unused_specs(holder: &Field<'_>, used: &str, found: &mut Found) {
         .chain(["workflow", "schedule"]);
     for embed in embeds.filter(|embed| *embed != used) {
         let field = holder.get(embed);
-        // `schedule` is the cron expression of a Schedule.
+        // In a Schedule, `schedule` is the cron expression.
         if is_object(&field) {
-            found.note(field.path(), "ignored: the type names another spec");
+            found.note(
+                field.path(),
+                "ignored, because the type selects a different spec",
+            );
         }
     }
 }
@@ -145,7 +150,7 @@ fn knows(kind: &Kind, key: &str) -> bool {
     kind.fields == ANY_FIELD || kind.fields.contains(&key)
 }
 
-/// A namespace or a pod that is listed twice is drawn twice.
+/// Adds a note if a namespace or pod is listed twice, because it is then drawn twice.
 fn note_repeats(selector: &Field<'_>, found: &mut Found) {
     let pods = selector.get("pods").entries().unwrap_or_default();
     let pods = pods.into_iter().map(|(_, names)| names);
@@ -156,7 +161,7 @@ fn note_repeats(selector: &Field<'_>, found: &mut Found) {
         if names.any(|name| !seen.insert(name)) {
             found.note(
                 list.path(),
-                "an entry is repeated: its pods count twice, and may be hit twice",
+                "duplicate entry: its pods count twice and may be hit twice",
             );
         }
     }

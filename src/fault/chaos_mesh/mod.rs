@@ -1,11 +1,13 @@
-//! Chaos Mesh: every kind of the group `chaos-mesh.org`.
+//! Readers for every kind in the Chaos Mesh API group, `chaos-mesh.org`.
 //!
-//! An experiment kind is a row of `kinds`, which names the reader of its spec: `pods` for those
-//! that do one thing to the pods they select, `network` and `stress` for those that combine
-//! several, `elsewhere` for victims that are no pods. What they share, a spec and where it stands,
-//! is a `site`; which pods a spec selects, and how many of them, `selector` says. `schedule`
-//! and `workflow` embed specs of every kind, and `internal` objects carry them out. `lint`
-//! finds what would be dropped or changed on the way into the cluster.
+//! `kinds` maps each experiment kind to the reader of its spec: `pods` for kinds that apply one
+//! action to the selected pods, `network` and `stress` for kinds that combine several, and
+//! `external` for targets that are not pods. `chaos_spec` holds the types they share, and
+//! `selector` determines which pods a spec selects and how many.
+//!
+//! `schedule` and `workflow` embed specs of every kind. `internal` covers the objects that Chaos
+//! Mesh creates to execute them. `lint` finds fields that would be dropped or changed when the
+//! object is stored.
 
 mod elsewhere;
 mod internal;
@@ -46,17 +48,17 @@ pub(super) fn read(object: &Object) -> Reading {
     Ok(Some(found.experiment(object)))
 }
 
-/// A kind that this version does not know. It may hurt anything, but one that only has another name
-/// today is measured under that.
+/// Reads an unrecognized kind, which could affect anything. A kind that was only renamed is
+/// rejected too, but is still evaluated under its current name.
 pub(in crate::fault) fn read_unknown(object: &Object) -> Reading {
     let reference = object.reference();
-    let written = format!("\"{}\" of {}", reference.kind, reference.group);
+    let written = format!("\"{}\" in {}", reference.kind, reference.group);
     let name = lint::current_kind(&reference.kind);
     let Some(kind) = name.and_then(Kind::named) else {
-        let accepted = "a kind of Chaos Mesh 2, as chaos-mesh.org/v1alpha1";
+        let accepted = "a Chaos Mesh 2 kind in chaos-mesh.org/v1alpha1";
         return Err(Unreadable::new("kind", written, accepted));
     };
-    let accepted = format!("{} of chaos-mesh.org/v1alpha1", kind.name);
+    let accepted = format!("{} in chaos-mesh.org/v1alpha1", kind.name);
     let renamed = Unreadable::new("kind", written, accepted);
     let mut found = Found::default();
     found.refuse(renamed.clone());

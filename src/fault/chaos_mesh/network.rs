@@ -1,4 +1,4 @@
-//! NetworkChaos: who is cut off from whom, and whose traffic is shaped.
+//! Reader for NetworkChaos: partitions and traffic shaping.
 
 use super::selector::target;
 use super::site::{Found, Harm, Site, delay_at, whole_percent};
@@ -7,12 +7,12 @@ use crate::fault::experiment::{EXTREME_DELAY, EXTREME_LOSS};
 use crate::fault::{Action, Aim, Effect, Fault, Intensity, PodQuery, Target, Unreadable};
 use crate::object::Field;
 
-/// A full packet, in bytes. One that is longer than a queue is dropped.
+/// Size of a full packet. A packet that is larger than a queue is dropped.
 const PACKET: i64 = 1_500;
 
 const ACTIONS: &str = "one of netem, delay, loss, duplicate, corrupt, partition, bandwidth";
 
-/// The two ends of the disturbed traffic.
+/// The endpoints of the affected traffic.
 struct Ends {
     sources: Target,
     targets: Option<Target>,
@@ -33,7 +33,7 @@ pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable>
     if ends.externals.is_some() {
         found.note(
             spec.get("externalTargets").path(),
-            "names are resolved once, by the controller; the pods behind these addresses are victims too",
+            "the controller resolves these names once; the pods behind the addresses are also affected",
         );
     }
     note_short_queue(spec, found);
@@ -43,18 +43,17 @@ pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable>
     Ok(())
 }
 
-/// Says why a bandwidth cuts off whose rate looks wide enough.
+/// Adds a note if a short queue blocks traffic, even though the rate looks high enough.
 fn note_short_queue(spec: &Field<'_>, found: &mut Found) {
     let acts = spec.get("action").text().ok().flatten() == Some("bandwidth");
     if let Some(queue) = short_queue(&spec.get("bandwidth")).filter(|_| acts) {
-        let message =
-            "shorter than a packet, so that hardly any gets through: 10000 bytes or more only slow";
+        let message = "smaller than one packet, so almost no traffic gets through; use 10000 bytes or more to only slow it";
         found.note(queue.path(), message);
     }
 }
 
-/// Without a far end all traffic of the source is hit. A cut is between two ends; what only slows
-/// the traffic is felt at both.
+/// Adds the faults for one impact. Without a remote endpoint, all traffic of the sources is
+/// affected. A cut applies between two endpoints, while a slowdown affects both.
 fn strike(site: &Site<'_>, found: &mut Found, harm: Harm, ends: &Ends) {
     let cuts = harm.effect.takes_down();
     let cut = |from: &Target, to: &Target| Aim::Cut {
@@ -76,7 +75,7 @@ fn strike(site: &Site<'_>, found: &mut Found, harm: Harm, ends: &Ends) {
     for (field, far) in ["target", "externalTargets"].into_iter().zip(far) {
         aims.extend(far.map(|far| (field, at_far_end(far))));
     }
-    // The targets of a partition drop what comes from the external addresses too.
+    // In a partition, the targets also drop traffic from the external addresses.
     if let (true, [Some(targets), Some(externals)]) = (cuts, far) {
         aims.push(("externalTargets", cut(targets, externals)));
     }
@@ -102,7 +101,8 @@ fn ends(site: &Site<'_>) -> Result<Ends, Unreadable> {
     })
 }
 
-/// Addresses in or outside the cluster. A Service or a pod may be among them.
+/// Reads `externalTargets`: addresses inside or outside the cluster, which may belong to a Service
+/// or a pod.
 fn externals(field: &Field<'_>) -> Result<Option<Target>, Unreadable> {
     let listed = field.texts()?.unwrap_or_default();
     if listed.is_empty() {
@@ -128,15 +128,16 @@ fn without_port(entry: &str) -> &str {
 fn refuse_directions(spec: &Field<'_>, ends: &Ends) -> Result<(), Unreadable> {
     let direction = spec.get("direction");
     let needed = match direction.text()?.unwrap_or("to") {
-        "from" | "both" if ends.targets.is_none() => "to, where there is no target",
-        "from" | "both" if ends.externals.is_some() => "to, where there are externalTargets",
+        "from" | "both" if ends.targets.is_none() => "\"to\" when target is not set",
+        "from" | "both" if ends.externals.is_some() => "\"to\" when externalTargets is set",
         "" | "to" | "from" | "both" => return Ok(()),
         _ => "one of to, from, both",
     };
     Err(direction.unreadable(needed))
 }
 
-/// What shapes traffic. Chaos Mesh passes every block on, whichever the action names.
+/// Returns the impacts of traffic shaping. Chaos Mesh applies every block, regardless of the
+/// action.
 fn shaping(site: &Site<'_>, action: &str) -> Result<Vec<Harm>, Unreadable> {
     let named = match action {
         "bandwidth" => {
@@ -163,7 +164,7 @@ fn shaping(site: &Site<'_>, action: &str) -> Result<Vec<Harm>, Unreadable> {
     Ok(harms)
 }
 
-/// One harm for each block of traffic control under `holder`.
+/// Returns one impact for each traffic control block under `parent`.
 pub(super) fn blocks(holder: &Field<'_>) -> Result<Vec<Harm>, Unreadable> {
     let mut harms = Vec::new();
     let delay = holder.get("delay");
@@ -191,7 +192,7 @@ pub(super) fn blocks(holder: &Field<'_>) -> Result<Vec<Harm>, Unreadable> {
     Ok(harms)
 }
 
-/// A pod that nothing reaches and that reaches nothing.
+/// Returns the impact of blocking all traffic to and from a pod.
 pub(super) fn isolation(action: Action) -> Harm {
     Harm::new(action, Effect::Isolated, Intensity::default())
 }
@@ -213,14 +214,15 @@ fn lossy(action: Action, percent: u32) -> Harm {
     Harm::new(action, isolated_if(percent >= EXTREME_LOSS), intensity)
 }
 
-/// A bandwidth that lets nothing useful through cuts off, and so may one that cannot be read.
+/// Returns the impact of a bandwidth limit. It isolates the pod if no useful traffic gets through,
+/// or if the rate cannot be parsed.
 pub(super) fn narrow(action: Action, block: &Field<'_>) -> Harm {
     let rate = block.get("rate").text().ok().flatten();
     let lost = rate.and_then(cuts_off).unwrap_or(true) || short_queue(block).is_some();
     Harm::new(action, isolated_if(lost), Intensity::default())
 }
 
-/// A queue of a bandwidth in which no full packet has room.
+/// Returns the first queue of a bandwidth limit that is too small for a full packet.
 fn short_queue<'a>(block: &Field<'a>) -> Option<Field<'a>> {
     let peak = block.get("peakrate").is_set().then_some("minburst");
     let queues = ["limit", "buffer"].into_iter().chain(peak);
@@ -243,7 +245,7 @@ fn percent(field: &Field<'_>) -> Result<u32, Unreadable> {
     let number = field.required_text()?.parse::<f64>();
     number
         .map(whole_percent)
-        .map_err(|_| field.unreadable("a percentage such as \"25\", in quotes"))
+        .map_err(|_| field.unreadable("a quoted percentage such as \"25\""))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The kinds of Chaos Mesh that do one thing to the pods they select.
+//! Chaos Mesh kinds that apply one action to the selected pods.
 
 use std::time::Duration;
 
@@ -8,26 +8,27 @@ use crate::fault::experiment::EXTREME_DELAY;
 use crate::fault::{Action, Effect, Intensity, Unreadable};
 use crate::object::Field;
 
-/// What the author of an action should know, and the field it is about.
+/// Notes for specific actions, each with the field it refers to.
 const NOTES: &[(Action, &str, &str)] = &[
     (
         Action::BlockDelay,
         "volumeName",
-        "the delay acts on the node's block device: other pods with a volume there are slowed too",
+        "the delay applies to the node's block device, so other pods with a volume on it are also slowed",
     ),
     (
         Action::KernelFault,
         "failKernRequest",
-        "Chaos Mesh 2.8 appears to fail at this injection and to retry it; judged as if it worked",
+        "Chaos Mesh 2.8 appears to fail and retry this injection; it is evaluated as if it succeeded",
     ),
 ];
 
-/// Ports at which databases listen, and speak no HTTP.
+/// Ports of database protocols, which are not HTTP.
 const DATABASES: &[i64] = &[
     3306, 4444, 4567, 4568, 5432, 6379, 6432, 9042, 26257, 26379, 27017, 33060, 33061,
 ];
 
-/// What a fault of HTTP does by the port that it acts on. The proxy that it puts there lets nothing else through.
+/// Returns the effect of an HTTP fault on `port`. The injected proxy blocks all traffic that is not
+/// HTTP.
 pub(super) fn effect_at(port: &Field<'_>) -> Result<Effect, Unreadable> {
     let port = port.integer()?;
     let is_barred = port.is_some_and(|port| DATABASES.contains(&port));
@@ -38,7 +39,8 @@ pub(super) fn effect_at(port: &Field<'_>) -> Result<Effect, Unreadable> {
     })
 }
 
-/// Reads any of these kinds: the table of actions says what it does, this what is particular.
+/// Reads any of these kinds. The action table gives the base effect, and this function handles the
+/// special cases.
 pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let row = action(site)?;
     if row.action == Action::ContainerKill {
@@ -69,13 +71,13 @@ pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable>
     if code {
         found.note(
             site.spec.get("ruleData").path(),
-            "this code runs in the victim, whatever the action says",
+            "this code runs in the target, regardless of the action",
         );
     }
     if harm.action == Action::HttpFault && harm.effect == Effect::Isolated {
         found.note(
             site.spec.get("port").path(),
-            "databases speak no HTTP at this port, and nothing else gets through: they are cut off",
+            "this is a database port, and the proxy passes only HTTP, so databases are cut off",
         );
     }
     found.hit(site, harm, site.pods()?);
@@ -91,7 +93,7 @@ fn require_containers(site: &Site<'_>) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// The time a killed pod has to stop: none, unless it is given one.
+/// Returns the grace period of a pod kill, which defaults to zero.
 fn grace(site: &Site<'_>, action: Action) -> Result<Option<Duration>, Unreadable> {
     if action != Action::PodKill {
         return Ok(None);
@@ -102,7 +104,7 @@ fn grace(site: &Site<'_>, action: Action) -> Result<Option<Duration>, Unreadable
     )))
 }
 
-/// The delay each kind adds, wherever it writes it.
+/// Returns the added delay, which each kind specifies in its own field.
 fn latency(site: &Site<'_>) -> Result<Option<Duration>, Unreadable> {
     match site.kind.name {
         "IOChaos" | "HTTPChaos" => duration_at(&site.spec.get("delay")),
@@ -115,13 +117,13 @@ fn latency(site: &Site<'_>) -> Result<Option<Duration>, Unreadable> {
     }
 }
 
-/// Filling the memory of a Java machine gets it killed.
+/// Whether the spec fills the memory of a JVM, which gets it killed.
 fn fills_memory(site: &Site<'_>) -> bool {
     site.kind.name == "JVMChaos" && site.spec.get("memType").is_set()
 }
 
-/// Whether a Java machine is given a rule that its author wrote, and not the one that the action stands for. It may do
-/// whatever the program there may.
+/// Whether the spec gives a JVM a custom rule instead of the action's own. Such a rule can do
+/// anything that the target process can.
 fn runs_code(site: &Site<'_>) -> Result<bool, Unreadable> {
     if site.kind.name != "JVMChaos" {
         return Ok(false);

@@ -1,5 +1,6 @@
-//! Records: the pods that an experiment holds. Where there are any, the tool does not ask the
-//! selector again: whatever goes on, or comes back after a pause, does so there.
+//! Status records, which list the pods that an experiment has selected. Once records exist, Chaos
+//! Mesh does not evaluate the selector again: a running or resumed experiment acts on the recorded
+//! pods.
 
 use std::collections::BTreeMap;
 
@@ -9,13 +10,13 @@ use crate::fault::writes::RECORDS;
 use crate::fault::{Aim, Fault, Mode, Namespaces, PodQuery, Selection, Target};
 use crate::object::Object;
 
-/// The `selectorKey` of the records of a NetworkChaos' far side.
+/// `selectorKey` of the records for the `target` side of a NetworkChaos.
 const FAR_SIDE: &str = ".Target";
 
-/// Where the selector of that side stands.
+/// Field path of the selector for the `target` side.
 const FAR_SELECTOR: &str = "spec.target.selector";
 
-/// Aims the faults at what the records of `object` name, where it has any.
+/// Retargets the faults at the pods in the records of `object`, if it has any.
 pub(super) fn aim(faults: &mut [Fault], object: &Object) {
     let records = object.at(RECORDS).and_then(Value::as_array);
     let Some(records) = records.filter(|records| !records.is_empty()) else {
@@ -43,8 +44,8 @@ pub(super) fn aim(faults: &mut [Fault], object: &Object) {
     }
 }
 
-/// Selects the pods that the records of its side name, `namespace/pod` or `namespace/pod/container`. There are none of
-/// whoever is behind an address.
+/// Replaces the selection with the pods recorded for its side, as `namespace/pod` or
+/// `namespace/pod/container`. Pods behind external addresses have no records.
 fn hold(target: &mut Target, [near, far]: [&[String]; 2]) {
     let is_far = target.selector_field == FAR_SELECTOR;
     let ids = if is_far { far } else { near };

@@ -1,4 +1,4 @@
-//! Schedule: one experiment, or one Workflow, again and again.
+//! Reader for Schedule, which runs an experiment or a Workflow repeatedly.
 
 use std::time::Duration;
 
@@ -11,12 +11,12 @@ use crate::fault::rhythm::{Rhythm, at_once, shortest_gap};
 use crate::fault::{Effect, Lifetime, Overlap, Reading, Recurrence, Unreadable};
 use crate::object::{Field, Object};
 
-const ACCEPTED: &str = "a schedule as Chaos Mesh reads it";
+const ACCEPTED: &str = "a schedule in Chaos Mesh's cron syntax";
 
-/// When runs start and how many may be there at once.
+/// Frequency and concurrency of the runs of a Schedule.
 struct Runs {
     rhythm: Rhythm,
-    /// How many endless runs stay; `None` where they are not collected.
+    /// Number of endless runs that are retained, or `None` if they are not garbage-collected.
     history: Option<u32>,
 }
 
@@ -28,7 +28,7 @@ pub(in crate::fault) fn read(object: &Object) -> Reading {
     Ok(Some(found.experiment(object)))
 }
 
-/// Reads the spec of a Schedule, or of a template that is one.
+/// Reads the spec of a Schedule, or of a Workflow template of that type.
 pub(super) fn schedule(
     spec: &Field<'_>,
     namespace: Option<&str>,
@@ -50,8 +50,8 @@ pub(super) fn schedule(
     Ok(())
 }
 
-/// Counts what a `scheduler` from before 2.0 stands by, from the `first` fault on, as the Schedule
-/// that its author means: at least what a single run does. It does not recur, though.
+/// Evaluates the faults from index `first` on as the Schedule that a pre-2.0 `scheduler` field was
+/// meant to be. The result is at least as bad as a single run. No recurrence is recorded.
 pub(super) fn as_meant(scheduler: &Field<'_>, first: usize, found: &mut Found) {
     if !scheduler.is_set() {
         return;
@@ -77,7 +77,7 @@ pub(super) fn as_meant(scheduler: &Field<'_>, first: usize, found: &mut Found) {
     }
 }
 
-/// Reads what the type of a Schedule names, and tells how long a run of it lasts.
+/// Reads the spec that a Schedule's `type` selects, and returns the lifetime of one run.
 fn embedded(
     spec: &Field<'_>,
     namespace: Option<&str>,
@@ -100,7 +100,8 @@ fn embedded(
 }
 
 impl Runs {
-    /// How many runs that last this long may be there at once, or have victims that are not back.
+    /// Returns how many runs with this lifetime may overlap, including runs whose targets have not
+    /// recovered yet.
     fn copies(&self, lifetime: Lifetime, effect: Effect) -> Overlap {
         let rhythm = self.rhythm;
         match lifetime {
@@ -112,7 +113,7 @@ impl Runs {
                 at_once(rhythm.hurting(span, effect).max(there.saturating_add(1)))
             }
             Lifetime::Forever => match self.history {
-                // What is collected is over, but its victims are not back yet.
+                // A garbage-collected run has ended, but its targets have not recovered yet.
                 Some(kept) if rhythm.allows_overlap || kept == 0 => {
                     at_once(rhythm.hurting(Duration::ZERO, effect)).plus(Overlap::AtMost(kept))
                 }
@@ -122,21 +123,21 @@ impl Runs {
         }
     }
 
-    /// What a run that lasts this long means for the next.
+    /// Adds a note on how the lifetime of a run affects the next run.
     fn note(&self, spec: &Field<'_>, lifetime: Lifetime, found: &mut Found) {
         let (rhythm, policy) = (self.rhythm, spec.get("concurrencyPolicy"));
         match lifetime {
             Lifetime::For(span) if !rhythm.allows_overlap && span >= rhythm.gap => found.note(
                 policy.path(),
-                "a run lasts longer than the time between two: the next starts as soon as it has recovered",
+                "a run lasts longer than the interval, so the next run starts as soon as it has recovered",
             ),
             Lifetime::Forever if self.history == Some(0) => found.note(
                 spec.get("historyLimit").path(),
-                "without a duration and a history limit each run is undone almost at once",
+                "without a duration and a history limit, each run is reverted almost immediately",
             ),
             Lifetime::Forever if !rhythm.allows_overlap => found.note(
                 policy.path(),
-                "without a duration the first run never ends, and no other follows",
+                "without a duration, the first run never ends and no other run starts",
             ),
             Lifetime::For(_) | Lifetime::Forever | Lifetime::Instant | Lifetime::Never => {}
         }
@@ -150,7 +151,7 @@ fn runs(spec: &Field<'_>, gap: Duration) -> Result<Runs, Unreadable> {
         "Allow" => true,
         _ => return Err(policy.unreadable("Forbid or Allow")),
     };
-    // Only experiments are known to be collected before they end.
+    // Only experiments are known to be garbage-collected before they end.
     let collected = spec.get("type").text()? != Some("Workflow");
     let history = spec.get("historyLimit").integer()?.unwrap_or(0).max(0);
     Ok(Runs {
@@ -168,7 +169,10 @@ fn recurrence(spec: &Field<'_>, found: &mut Found) -> Result<Recurrence, Unreada
     let schedule = Schedule::parse(text, Dialect::ChaosMesh, &jiff::tz::TimeZone::UTC)
         .map_err(|error| Unreadable::new(field.path(), error.to_string(), ACCEPTED))?;
     if !schedule.is_possible() {
-        found.note(field.path(), "no such instant comes: it never fires");
+        found.note(
+            field.path(),
+            "the schedule matches no date, so it never fires",
+        );
     }
     let shortest_gap = shortest_gap(&schedule);
     let deadline = spec.get("startingDeadlineSeconds").integer()?;
@@ -176,7 +180,7 @@ fn recurrence(spec: &Field<'_>, found: &mut Found) -> Result<Recurrence, Unreada
     if schedule.is_beat() && deadline.is_some_and(|deadline| deadline < shortest_gap) {
         found.note(
             spec.get("startingDeadlineSeconds").path(),
-            "shorter than the time between two runs: it never fires",
+            "shorter than the interval between runs, so the schedule never fires",
         );
     }
     Ok(Recurrence {
@@ -200,8 +204,8 @@ mod tests {
 
     use super::*;
 
-    /// The fields that are noted of a Schedule that runs every ten minutes, for so long, and starts no run later than
-    /// these seconds after its time.
+    /// Returns the fields that get a note for a Schedule that runs every ten minutes, with the
+    /// given duration and `startingDeadlineSeconds`.
     fn noted(duration: &str, deadline: u32) -> Vec<String> {
         let failure = json!({
             "action": "pod-failure", "mode": "one", "duration": duration,

@@ -1,5 +1,5 @@
-//! Chaos Mesh's selection of pods: `selector`, `mode` and `value`, exactly as its controller reads
-//! them.
+//! Pod selection in Chaos Mesh: `selector`, `mode` and `value`, interpreted exactly as its
+//! controller does.
 
 use crate::fault::{
     Mode, Namespaces, NodeQuery, Phases, PodField, PodQuery, Selection, Target, Unreadable,
@@ -8,18 +8,18 @@ use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement, expressions};
 use crate::selector_text;
 
-/// What an installation of Chaos Mesh is set to, as far as it changes a selection. The default is
-/// the loosest.
+/// Settings of a Chaos Mesh installation that affect selection. The default is the least
+/// restrictive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Installation {
     /// Whether namespaces must opt in with an annotation (`enableFilterNamespace`).
     pub filter_namespaces: bool,
 }
 
-/// The annotation by which a namespace opts in.
+/// Annotation with which a namespace opts in.
 const OPT_IN: (&str, &str) = ("chaos-mesh.org/inject", "enabled");
 
-/// The fields of a selector.
+/// Valid fields of a selector.
 const FIELDS: &[&str] = &[
     "annotationSelectors",
     "expressionSelectors",
@@ -32,7 +32,7 @@ const FIELDS: &[&str] = &[
     "pods",
 ];
 
-/// The fields of a pod that a selector may name.
+/// Pod fields supported in `fieldSelectors`.
 const POD_FIELDS: &[(&str, PodField)] = &[
     ("metadata.name", PodField::Name),
     ("metadata.namespace", PodField::Namespace),
@@ -45,11 +45,12 @@ const POD_FIELDS: &[(&str, PodField)] = &[
     ("status.nominatedNodeName", PodField::NominatedNodeName),
 ];
 
-/// Reads `selector`, `mode` and `value` of `holder`. A selector that names no namespace selects in
-/// `namespace`, or everywhere where that is `None`.
+/// Reads `selector`, `mode` and `value` from `parent`. A selector without namespaces selects in
+/// `namespace`, or in all namespaces if that is `None`.
 ///
 /// # Errors
-/// When Chaos Mesh would refuse the selection.
+///
+/// Fails if Chaos Mesh would reject the selection.
 pub fn target(holder: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unreadable> {
     let selector = holder.get("selector");
     if !selector.is_set() {
@@ -67,7 +68,8 @@ pub fn target(holder: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unr
 /// Reads a selector.
 ///
 /// # Errors
-/// When Chaos Mesh would refuse it.
+///
+/// Fails if Chaos Mesh would reject the selector.
 pub fn selection(
     selector: &Field<'_>,
     namespace: Option<&str>,
@@ -86,10 +88,11 @@ pub fn selection(
     })
 }
 
-/// Reads `mode` and `value` of `holder`.
+/// Reads `mode` and `value` from `parent`.
 ///
 /// # Errors
-/// When the mode is not one of Chaos Mesh's, or the value does not fit it.
+///
+/// Fails if the mode is unknown, or the value is invalid for the mode.
 pub fn mode(holder: &Field<'_>) -> Result<Mode, Unreadable> {
     let mode = holder.get("mode");
     let value = holder.get("value");
@@ -108,13 +111,12 @@ fn percent(value: &Field<'_>) -> Result<u32, Unreadable> {
     Ok(u32::try_from(percent).unwrap_or(100))
 }
 
-/// A whole number of 64 bits in a string, as Go's `Atoi` reads it: Rust's own parser accepts the
-/// same texts.
+/// Parses a 64-bit integer from a string. Rust's parser accepts the same input as Go's `Atoi`.
 fn number(value: &Field<'_>, most: u64) -> Result<u64, Unreadable> {
     let accepted = if most == u64::MAX {
-        "a whole number above 0, in quotes"
+        "a quoted integer greater than 0"
     } else {
-        "a whole number from 1 to 100, in quotes, without a percent sign"
+        "a quoted integer from 1 to 100, without a percent sign"
     };
     let Ok(Some(text)) = value.text() else {
         return Err(value.unreadable(accepted));
@@ -125,18 +127,19 @@ fn number(value: &Field<'_>, most: u64) -> Result<u64, Unreadable> {
         .ok_or_else(|| value.unreadable(accepted))
 }
 
-/// The fields of a selector that the API server drops without a word, so that the selection widens.
+/// Returns an error for each unknown selector field. The API server drops these silently, which
+/// widens the selection.
 pub(super) fn misspelt(selector: &Field<'_>) -> Vec<Unreadable> {
     let keys = selector.keys().into_iter().flatten();
     let unknown = keys.filter(|key| !FIELDS.contains(key));
-    let dropped = "an unknown field, which the API server drops, so that more pods match";
+    let dropped = "an unknown field (the API server drops it, so more pods match)";
     let accepted = || format!("one of {}", FIELDS.join(", "));
     unknown
         .map(|key| Unreadable::new(selector.get(key).path(), dropped, accepted()))
         .collect()
 }
 
-/// Pods by name. Nothing else in the selector counts then.
+/// Selects pods by name. All other fields of the selector are then ignored.
 fn pods_by_name(
     namespace: &str,
     names: &Field<'_>,
@@ -178,7 +181,8 @@ fn namespaces(
     })
 }
 
-/// The entry `""` lists the pods of all namespaces, of which those of the other entries stay.
+/// Expands each `""` entry. It lists the pods of all namespaces, but only those in the other listed
+/// namespaces remain.
 fn with_everywhere(listed: Vec<String>) -> Vec<String> {
     let mut others: Vec<String> = listed.iter().filter(|n| !n.is_empty()).cloned().collect();
     others.sort();
@@ -230,10 +234,11 @@ fn valid(field: &Field<'_>, requirement: Requirement) -> Result<Requirement, Unr
     }
 }
 
-const LABEL_RULES: &str = "keys and values as Kubernetes labels have them";
+const LABEL_RULES: &str = "valid Kubernetes label keys and values";
 
-/// Annotations are matched as if they were labels: each entry is written as `key=value` and parsed
-/// as a label selector, so that a comma or a blank in the value changes the meaning.
+/// Reads `annotationSelectors`, which are matched like labels. Each entry is formatted as
+/// `key=value` and parsed as a label selector, so a comma or a space in the value changes the
+/// meaning.
 fn annotations(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let mut requirements = Vec::new();
     for (key, value) in field.entries()? {
@@ -265,7 +270,7 @@ fn fields(field: &Field<'_>) -> Result<Vec<(PodField, String)>, Unreadable> {
     Ok(fields)
 }
 
-/// `nodes` or `nodeSelectors`: a node of either list will do.
+/// Reads `nodes` and `nodeSelectors`. A node that matches either one is selected.
 fn nodes(selector: &Field<'_>) -> Result<Option<NodeQuery>, Unreadable> {
     let names = selector.get("nodes").texts()?.unwrap_or_default();
     let labels = selector
@@ -285,7 +290,7 @@ fn nodes(selector: &Field<'_>) -> Result<Option<NodeQuery>, Unreadable> {
 
 /// Phases are joined with commas and parsed as a label selector: `Running`, `!Succeeded`.
 fn phases(field: &Field<'_>) -> Result<Phases, Unreadable> {
-    const ACCEPTED: &str = "phases, each as Running or !Running";
+    const ACCEPTED: &str = "pod phases such as Running or !Running";
     let joined = field.texts()?.unwrap_or_default().join(",");
     let refuse = |what: String| Unreadable::new(field.path(), what, ACCEPTED);
     let parsed = selector_text::parse(&joined).map_err(|error| refuse(error.to_string()))?;
@@ -388,7 +393,7 @@ mod tests {
         let error = mode(&Field::at("spec", &holder)).unwrap_err();
         assert_eq!(
             error.to_string(),
-            "spec.value: \"101\", expected a whole number from 1 to 100, in quotes, without a percent sign"
+            "spec.value: \"101\", expected a quoted integer from 1 to 100, without a percent sign"
         );
     }
 }

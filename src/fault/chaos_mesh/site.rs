@@ -1,4 +1,4 @@
-//! What the experiment kinds have in common: a spec at a site, the harm it does, what was found.
+//! Types shared by the readers of all experiment kinds: a spec, its impact and the findings.
 
 use std::time::Duration;
 
@@ -16,30 +16,30 @@ use crate::object::{Field, Object};
 
 const DURATION: &str = "a duration such as \"30s\" or \"5m\"";
 
-/// A spec of an experiment kind, wherever it stands.
+/// The spec of an experiment kind, either top-level or embedded.
 pub(super) struct Site<'a> {
-    /// Its kind.
+    /// Kind of the experiment.
     pub(super) kind: &'static Kind,
     /// The spec.
     pub(super) spec: Field<'a>,
-    /// Where a selector without namespaces selects; `None` where that is not known.
+    /// Default namespace of the selectors, or `None` if unknown.
     pub(super) namespace: Option<&'a str>,
-    /// How long what lasts here lasts.
+    /// Lifetime of the faults that are not instantaneous.
     lifetime: Lifetime,
 }
 
-/// What one part of a spec does to a victim.
+/// The impact of one part of a spec on a target.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Harm {
     pub(super) action: Action,
     pub(super) effect: Effect,
     pub(super) intensity: Intensity,
-    /// Whether it acts in an instant.
+    /// Whether the action is instantaneous.
     pub(super) one_shot: bool,
 }
 
 impl Harm {
-    /// A harm that lasts.
+    /// Creates an impact that lasts for the duration of the spec.
     pub(super) fn new(action: Action, effect: Effect, intensity: Intensity) -> Self {
         Self {
             action,
@@ -50,7 +50,7 @@ impl Harm {
     }
 }
 
-/// What has been read so far.
+/// Faults, notes and errors collected while reading an object.
 #[derive(Debug, Default)]
 pub(super) struct Found {
     pub(super) faults: Vec<Fault>,
@@ -59,11 +59,12 @@ pub(super) struct Found {
     pub(super) schedule: Option<Recurrence>,
 }
 
-/// More notes or refusals than this help nobody.
+/// Maximum number of notes, and of errors. More would not help the author.
 const MOST_NOTES: usize = 40;
 
 impl Found {
-    /// Nothing yet, with room for the one fault that most specs are: faults are large.
+    /// Creates empty findings with capacity for one fault. Most specs have exactly one, and faults
+    /// are large.
     pub(super) fn of_one() -> Self {
         Self {
             faults: Vec::with_capacity(1),
@@ -71,7 +72,7 @@ impl Found {
         }
     }
 
-    /// Something the author should know about the field at `path`.
+    /// Adds a note for the author about the field at `path`.
     pub(super) fn note(&mut self, path: &str, message: impl Into<String>) {
         if self.notes.len() < MOST_NOTES {
             self.notes.push(Note {
@@ -81,15 +82,15 @@ impl Found {
         }
     }
 
-    /// Something is unacceptable, although the rest can be read.
+    /// Adds an error that does not prevent reading the rest of the object.
     pub(super) fn refuse(&mut self, problem: Unreadable) {
         if self.refusals.len() < MOST_NOTES && !self.refusals.contains(&problem) {
             self.refusals.push(problem);
         }
     }
 
-    /// Something recurs. Of a Schedule and those in the Workflow that it runs the fastest counts: each
-    /// of these Workflows is judged when it begins, and held against the others.
+    /// Adds a recurrence. Among a Schedule and the Schedules in its Workflow, the fastest counts,
+    /// because each Workflow is judged when it starts and is evaluated against the others.
     pub(super) fn recur(&mut self, recurrence: Recurrence) {
         let known = self.schedule.take().into_iter();
         let mut all: Vec<Recurrence> = known.chain([recurrence]).collect();
@@ -100,12 +101,12 @@ impl Found {
         });
     }
 
-    /// A fault that the whole spec describes.
+    /// Adds a fault that is attributed to the entire spec.
     pub(super) fn hit(&mut self, site: &Site<'_>, harm: Harm, aim: Aim) {
         self.faults.push(site.fault(harm, aim));
     }
 
-    /// The experiment that `object` is.
+    /// Builds the experiment for `object`.
     pub(super) fn experiment(mut self, object: &Object) -> Experiment {
         let forced = object.annotation(FORCED_CLEANUP) == Some("forced");
         self.heed(object, forced);
@@ -140,23 +141,27 @@ impl Found {
 }
 
 impl Found {
-    /// What the metadata of an object does to its experiment, whatever its spec says.
+    /// Adds notes on metadata that affects the experiment regardless of its spec.
     fn heed(&mut self, object: &Object, forced: bool) {
         let metadata = || object.root().get("metadata");
         if forced {
             let field = metadata().get("annotations").get(FORCED_CLEANUP);
-            self.note(field.path(), "nothing recovers: what it injects stays");
+            self.note(
+                field.path(),
+                "recovery is skipped, so injected faults stay in effect",
+            );
         }
         if let Some(name) = object.label(OWNER)
             && object.controller().is_none()
         {
             let field = metadata().get("labels").get(OWNER);
-            let message = format!("a Schedule called \"{name}\" would pause and delete this");
+            let message = format!("a Schedule named \"{name}\" would pause and delete this object");
             self.note(field.path(), message);
         }
     }
 
-    /// A Schedule lets go on what is paused and bears its label: the tool itself does it, and nobody is asked.
+    /// Rejects a paused experiment that has a Schedule's label. The Schedule would resume it
+    /// through Chaos Mesh itself, without a review.
     fn refuse_to_be_resumed(&mut self, object: &Object) {
         let Some(name) = object.label(OWNER) else {
             return;
@@ -164,14 +169,14 @@ impl Found {
         let field = object.root().get("metadata").get("labels").get(OWNER);
         self.refuse(Unreadable::new(
             field.path(),
-            format!("a Schedule called \"{name}\" would let this go on, and nobody would be asked"),
-            "no such label on what is paused",
+            format!("a label that lets a Schedule named \"{name}\" resume this experiment without review"),
+            "no such label on a paused experiment",
         ));
     }
 }
 
 impl<'a> Site<'a> {
-    /// The spec `spec` of `kind`, with the lifetime that its own duration gives it.
+    /// Creates a spec of `kind`, with the lifetime given by its `duration`.
     pub(super) fn new(
         kind: &'static Kind,
         spec: Field<'a>,
@@ -205,12 +210,12 @@ impl<'a> Site<'a> {
         Ok(())
     }
 
-    /// The pods that the spec selects.
+    /// Returns the pods that the spec selects.
     pub(super) fn pods(&self) -> Result<Aim, Unreadable> {
         target(&self.spec, self.namespace).map(Aim::Pods)
     }
 
-    /// A fault of this spec.
+    /// Builds a fault of this spec.
     pub(super) fn fault(&self, harm: Harm, aim: Aim) -> Fault {
         Fault {
             action: harm.action,
@@ -230,7 +235,7 @@ impl<'a> Site<'a> {
     }
 }
 
-/// A duration written at `field`; an empty text is none.
+/// Parses the duration at `field`. An empty string counts as unset.
 pub(super) fn duration_at(field: &Field<'_>) -> Result<Option<Duration>, Unreadable> {
     match field.text()? {
         None | Some("") => Ok(None),
@@ -241,15 +246,15 @@ pub(super) fn duration_at(field: &Field<'_>) -> Result<Option<Duration>, Unreada
     }
 }
 
-/// A block `{latency, jitter}`: the longest delay it makes.
+/// Returns the maximum delay of a `{latency, jitter}` block.
 pub(super) fn delay_at(block: &Field<'_>) -> Result<Option<Duration>, Unreadable> {
     let latency = duration_at(&block.get("latency"))?;
     let jitter = duration_at(&block.get("jitter"))?.unwrap_or_default();
     Ok(latency.map(|latency| latency.saturating_add(jitter)))
 }
 
-/// How long an experiment with this duration lasts. An absent or empty one means forever, and so
-/// does one that TimeChaos cannot read.
+/// Returns the lifetime of an experiment. A missing or empty duration means forever, and so does an
+/// invalid one in a TimeChaos.
 fn lifetime(kind: &Kind, duration: &Field<'_>) -> Result<Lifetime, Unreadable> {
     let Some(text) = duration.text()?.filter(|text| !text.is_empty()) else {
         return Ok(Lifetime::Forever);
@@ -262,23 +267,23 @@ fn lifetime(kind: &Kind, duration: &Field<'_>) -> Result<Lifetime, Unreadable> {
     }
 }
 
-/// Where an experiment selects that names no namespace. On its way into a cluster Chaos Mesh's own
-/// webhook names that of the object. What has a uid is past every webhook that changes objects, so
-/// that nobody names any more what is not named there: it selects everywhere.
+/// Returns the namespace for selectors that specify none. During admission, the Chaos Mesh webhook
+/// defaults it to the object's namespace. An object with a UID has already passed all mutating
+/// webhooks, so no default is applied any more and it selects in all namespaces.
 pub(super) fn home(object: &Object) -> Option<&str> {
     namespace(object).filter(|_| object.uid().is_none())
 }
 
-/// The namespace of an object, where it is known.
+/// Returns the namespace of an object, if it is set.
 pub(super) fn namespace(object: &Object) -> Option<&str> {
     Some(object.reference().namespace.as_str()).filter(|namespace| !namespace.is_empty())
 }
 
-/// A percentage, rounded up, from 0 to 100.
+/// Rounds a percentage up and clamps it to 0..=100.
 #[expect(
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
-    reason = "clamped to 0..=100 before"
+    reason = "the value is clamped to 0..=100"
 )]
 pub(super) fn whole_percent(number: f64) -> u32 {
     if number.is_nan() {

@@ -1,4 +1,4 @@
-//! StressChaos: processes that take processor, memory or disk inside a container.
+//! Reader for StressChaos, which consumes CPU, memory or disk inside a container.
 
 use super::site::{Found, Harm, Site};
 use crate::fault::experiment::cpu_load;
@@ -7,20 +7,20 @@ use crate::object::Field;
 
 const EVERYTHING: u32 = 100;
 
-/// Options of stress-ng that add no stressor.
+/// stress-ng options that add no stressor.
 const HARMLESS_OPTIONS: &[&str] = &["--timeout", "-t"];
 
-/// Those that say how many workers load the processor.
+/// stress-ng options that set the number of CPU workers.
 const WORKERS: &[&str] = &["--cpu", "-c"];
 
-/// Reads the stressors. `stressngStressors` wins over `stressors`.
+/// Reads the stressors. `stressngStressors` takes precedence over `stressors`.
 pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let raw = site.spec.get("stressngStressors");
     let stressors = site.spec.get("stressors");
     let harms = if raw.text()?.is_some_and(|text| !text.is_empty()) {
         found.note(
             raw.path(),
-            "stress-ng options are not read: they may take everything",
+            "stress-ng options are not parsed, so they are assumed to use all resources",
         );
         anything().to_vec()
     } else {
@@ -48,7 +48,7 @@ fn cpu(field: &Field<'_>, found: &mut Found) -> Result<Vec<Harm>, Unreadable> {
     let told = options(field)?
         .iter()
         .any(|name| WORKERS.contains(&name.as_str()));
-    // None at all is one for each processor; options count over the field, and are not read.
+    // Zero workers means one per CPU. Options override the field, and their values are not parsed.
     let many = if told {
         0
     } else {
@@ -57,8 +57,7 @@ fn cpu(field: &Field<'_>, found: &mut Found) -> Result<Vec<Harm>, Unreadable> {
     let together = cpu_load(if many == 0 { u32::MAX } else { many }, load);
     if together > load {
         let message = format!(
-            "each worker takes {load}% of a processor, together {together}% of what a pod with one \
-             processor has"
+            "each worker uses {load}% of a CPU, in total {together}% for a pod with one CPU"
         );
         found.note(workers.path(), message);
     }
@@ -87,7 +86,8 @@ fn memory(field: &Field<'_>) -> Result<Vec<Harm>, Unreadable> {
     Ok(harms)
 }
 
-/// Percent of the memory that one worker takes: all of it by default, unknown for a fixed size.
+/// Returns the percentage of memory that one worker uses: 100 by default, or `None` for an absolute
+/// size.
 fn memory_percent(size: &Field<'_>) -> Result<Option<u32>, Unreadable> {
     match size.text()? {
         None | Some("") => Ok(Some(EVERYTHING)),
@@ -104,7 +104,8 @@ fn size_percent(size: &Field<'_>, text: &str) -> Result<u32, Unreadable> {
     Ok(super::site::whole_percent(number))
 }
 
-/// Options of stress-ng other than these may start stressors of any kind.
+/// Returns the worst case if there are options other than `own` and the harmless ones, because they
+/// may start any stressor.
 fn with_options(field: &Field<'_>, own: &[&str]) -> Result<Vec<Harm>, Unreadable> {
     let known = [HARMLESS_OPTIONS, own].concat();
     let harmless = |name: &String| known.contains(&name.as_str());
@@ -114,7 +115,7 @@ fn with_options(field: &Field<'_>, own: &[&str]) -> Result<Vec<Harm>, Unreadable
     Ok(anything().to_vec())
 }
 
-/// The names of these options.
+/// Returns the names of the options in `field`.
 fn options(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
     let texts = field.get("options").texts()?.unwrap_or_default();
     let words = texts.iter().flat_map(|text| text.split_whitespace());
@@ -123,7 +124,7 @@ fn options(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
     Ok(options.map(name).collect())
 }
 
-/// Whatever stress-ng may do.
+/// Returns the worst case of stress-ng.
 fn anything() -> [Harm; 3] {
     let memory = Intensity {
         memory_percent: Some(EVERYTHING),
@@ -143,7 +144,7 @@ fn loaded(percent: u32) -> Intensity {
     }
 }
 
-/// One harm an action, the stronger one.
+/// Keeps only the strongest impact of each action.
 fn merged(mut harms: Vec<Harm>) -> Vec<Harm> {
     let strength = |harm: &Harm| (harm.intensity.cpu_percent, harm.intensity.memory_percent);
     harms.sort_by_key(|harm| (harm.action, std::cmp::Reverse(strength(harm))));

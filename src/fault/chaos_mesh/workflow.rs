@@ -1,5 +1,5 @@
-//! Workflow: templates that start each other. What may be live at once is bounded by everything
-//! that can be reached from the entry.
+//! Reader for Workflow, whose templates start each other. Everything reachable from the entry is an
+//! upper bound on what may run concurrently.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -13,10 +13,10 @@ use crate::calendar::Dialect;
 use crate::fault::{Fault, Lifetime, Overlap, Reading, Recurrence, Unreadable, rhythm};
 use crate::object::{Field, Object};
 
-/// The most steps a Workflow may expand to.
+/// Maximum number of steps that a Workflow may expand to.
 const MOST_STEPS: usize = 1_000;
 
-/// The kinds of template that are no experiment.
+/// Template types that are not experiment kinds.
 const STEPS: &str = "Task, Serial, Parallel, Suspend, Schedule, StatusCheck";
 
 /// The templates of a Workflow.
@@ -25,11 +25,11 @@ struct Templates<'a> {
     by_name: BTreeMap<&'a str, usize>,
 }
 
-/// How a template is reached.
+/// Summary of the visits to one template.
 #[derive(Default)]
 struct Reach {
     visits: u32,
-    /// The longest that a visit may last; `None` where one has no end.
+    /// Maximum duration of a visit, or `None` if any visit is unbounded.
     end: Option<Duration>,
 }
 
@@ -41,7 +41,7 @@ pub(in crate::fault) fn read(object: &Object) -> Reading {
     Ok(Some(found.experiment(object)))
 }
 
-/// Reads the spec of a Workflow and tells how long all of it may last.
+/// Reads the spec of a Workflow and returns its maximum total lifetime.
 pub(super) fn expand(
     spec: &Field<'_>,
     namespace: Option<&str>,
@@ -63,7 +63,7 @@ pub(super) fn expand(
                 }
                 note_endless_kill(field, reach, first, found);
                 let own = found.schedule.take();
-                // Whatever starts a template once more makes another Schedule of it.
+                // Each additional visit to a template creates another Schedule.
                 let again = own.clone().filter(|_| reach.visits > 1);
                 schedules.extend(own.into_iter().chain(again));
             }
@@ -78,8 +78,8 @@ pub(super) fn expand(
     Ok(span)
 }
 
-/// The Schedules of a Workflow as one. Their runs are not held against each other when they begin, so
-/// that the time between any two of them has to count here.
+/// Merges the Schedules of a Workflow into one recurrence. Their runs are not evaluated against
+/// each other when they start, so the gap between any two runs has to count here.
 fn side_by_side(all: Vec<Recurrence>) -> Result<Option<Recurrence>, Unreadable> {
     let schedules = all.iter().flat_map(|it| it.schedules.clone()).collect();
     let Some(fastest) = all.into_iter().min_by_key(|it| it.shortest_gap) else {
@@ -92,7 +92,8 @@ fn side_by_side(all: Vec<Recurrence>) -> Result<Option<Recurrence>, Unreadable> 
     }))
 }
 
-/// Reads what one template, or the node of one, does by itself. `type_key` holds its type.
+/// Reads one template or WorkflowNode, without its children. `type_key` is the field that holds its
+/// type.
 pub(super) fn step(
     field: &Field<'_>,
     type_key: &str,
@@ -131,8 +132,9 @@ fn experiment(
     let spec = field.get(kind.embed);
     let duration = spec.get("duration");
     if duration.is_set() {
-        return Err(duration
-            .unreadable("no duration: inside a Workflow the deadline of the template ends it"));
+        return Err(duration.unreadable(
+            "no duration: in a Workflow, the template's deadline ends the experiment",
+        ));
     }
     lint::unused_specs(field, kind.embed, found);
     let first = found.faults.len();
@@ -146,43 +148,44 @@ fn experiment(
     Ok(())
 }
 
-/// What a template would do that nothing starts, as the templates are now.
+/// Returns the note for a template that is currently unreachable, including what it would do.
 fn aside(field: &Field<'_>, namespace: Option<&str>) -> String {
     let mut found = Found::default();
     if let Err(problem) = step(field, "templateType", namespace, &mut found) {
-        return format!("not reachable from the entry, and not readable: {problem}");
+        return format!("not reachable from the entry, and invalid: {problem}");
     }
     let actions: BTreeSet<&str> = found.faults.iter().map(|it| it.action.name()).collect();
     let actions: Vec<&str> = actions.into_iter().collect();
     match actions.as_slice() {
         [] => "not reachable from the entry".to_owned(),
         actions => format!(
-            "not reachable from the entry, so not judged: it would cause {}",
+            "not reachable from the entry, so not evaluated; it would cause {}",
             actions.join(", ")
         ),
     }
 }
 
-/// Steps that follow each other overlap.
+/// Adds a note that consecutive serial steps overlap.
 fn note_neighbours(field: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let children = field.get("children");
     let serial = field.get("templateType").text()? == Some("Serial");
     if serial && children.items()?.len() > 1 {
         found.note(
             children.path(),
-            "a step begins while the one before it recovers, so all of them count together",
+            "each step starts while the previous one is still recovering, so all steps count as concurrent",
         );
     }
     Ok(())
 }
 
-/// A kill does not end the step that makes it. The faults of the step are those from the `first` on.
+/// Adds a note for a kill step without a deadline, because the kill does not end the step. The
+/// step's faults start at index `first`.
 fn note_endless_kill(field: &Field<'_>, reach: &Reach, first: usize, found: &mut Found) {
     let mut own = found.faults.iter().skip(first);
     if reach.end.is_none() && own.any(|fault| fault.lifetime == Lifetime::Instant) {
         found.note(
             field.get("deadline").path(),
-            "without a deadline this step never ends, and what comes after never begins",
+            "without a deadline, this step never ends and later steps never start",
         );
     }
 }
@@ -194,34 +197,34 @@ fn nested_schedule(
 ) -> Result<(), Unreadable> {
     let kind = spec.get("type");
     match kind.required_text()? {
-        "Workflow" => return Err(kind.unreadable("an experiment kind: a Workflow may not nest")),
+        "Workflow" => return Err(kind.unreadable("an experiment kind: Workflows cannot be nested")),
         "AzureChaos" | "BlockChaos" => found.note(
             kind.path(),
-            "Chaos Mesh 2.8 loses the spec of this kind here, so that it cannot work",
+            "Chaos Mesh 2.8 drops the spec of this kind in a Workflow's Schedule, so it cannot work",
         ),
         _ => {}
     }
     if !spec.get("concurrencyPolicy").is_set() {
         found.note(
             spec.get("concurrencyPolicy").path(),
-            "missing, and not defaulted here: the Schedule is refused when the step begins",
+            "missing, and not defaulted in a Workflow, so the Schedule is rejected when the step starts",
         );
     }
     schedule(spec, namespace, found)
 }
 
-/// Whether a fault of a Workflow is that of a Schedule among its templates.
+/// Whether a fault of a Workflow comes from one of its Schedule templates.
 pub(in crate::fault) fn recurs(fault: &Fault) -> bool {
     fault.field.contains("].schedule.")
 }
 
-/// A pod of the author's choice, and what it may do.
+/// Returns the fault of a Task template, which runs an arbitrary pod.
 fn task(field: &Field<'_>) -> Fault {
-    let what = "it runs a container of its author's choice";
+    let what = "the Task runs an arbitrary container";
     ended_with(field, Fault::untold(field.get("task").path(), what))
 }
 
-/// A fault that the deadline of its template ends.
+/// Attributes the duration of a fault to its template's deadline.
 fn ended_with(field: &Field<'_>, fault: Fault) -> Fault {
     Fault {
         duration_field: field.get("deadline").path().to_owned(),
@@ -239,7 +242,8 @@ impl Reach {
         self.visits = self.visits.saturating_add(1);
     }
 
-    /// Bounds a fault of a template by the deadlines, and counts it as often as it is reached.
+    /// Limits the lifetime of a fault to the deadlines, and multiplies its overlap by the number of
+    /// visits.
     fn bound(&self, fault: &mut Fault) {
         fault.later = true;
         fault.overlap = fault.overlap.times(Overlap::AtMost(self.visits));
@@ -258,19 +262,19 @@ impl<'a> Templates<'a> {
         for (index, field) in fields.iter().enumerate() {
             let name = field.get("name");
             if by_name.insert(name.required_text()?, index).is_some() {
-                return Err(name.unreadable("a name that no other template has"));
+                return Err(name.unreadable("a unique template name"));
             }
         }
         Ok(Self { fields, by_name })
     }
 
-    /// The template that `field` names.
+    /// Returns the index of the template that `field` names.
     fn named(&self, field: &Field<'_>) -> Result<usize, Unreadable> {
         let index = self.by_name.get(field.required_text()?).copied();
         index.ok_or_else(|| field.unreadable("the name of a template"))
     }
 
-    /// Every template that is reached from `entry`, and how long all of it may last.
+    /// Returns the templates reachable from `entry`, and their maximum total lifetime.
     fn reach(&self, entry: usize) -> Result<(BTreeMap<usize, Reach>, Lifetime), Unreadable> {
         let mut reached: BTreeMap<usize, Reach> = BTreeMap::new();
         let mut leaves = Vec::new();
@@ -290,14 +294,14 @@ impl<'a> Templates<'a> {
                 return Err(Unreadable::new(
                     field.path(),
                     found,
-                    "a Workflow of fewer steps",
+                    "a Workflow with fewer steps",
                 ));
             }
             let path: Vec<usize> = above.into_iter().chain([index]).collect();
             for child in children {
                 let index = self.named(&child)?;
                 if path.contains(&index) {
-                    return Err(child.unreadable("a template that does not lead back here"));
+                    return Err(child.unreadable("a template that does not form a cycle"));
                 }
                 pending.push((index, end, path.clone()));
             }
@@ -311,13 +315,13 @@ impl<'a> Templates<'a> {
     }
 }
 
-/// Whether a template only holds others, and ends with them.
+/// Whether a template only groups other templates, and ends when they do.
 fn holds_steps(field: &Field<'_>) -> Result<bool, Unreadable> {
     let kind = field.get("templateType").required_text()?;
     Ok(["Serial", "Parallel"].contains(&kind))
 }
 
-/// The fields that name what a template may start.
+/// Returns the fields that name the templates that this template may start.
 fn children<'a>(field: &Field<'a>) -> Result<Vec<Field<'a>>, Unreadable> {
     if holds_steps(field)? {
         return field.get("children").items();
@@ -345,7 +349,7 @@ mod tests {
     #[test]
     fn a_workflow_of_too_many_steps_is_not_read() {
         let is_read = |steps: usize| {
-            // The one that holds the others is a step itself.
+            // The parent template counts as a step too.
             let children = vec!["a"; steps - 1];
             let templates = json!([
                 {"name": "all", "templateType": "Serial", "children": children},
@@ -362,8 +366,8 @@ mod tests {
         assert!(!is_read(MOST_STEPS + 1));
     }
 
-    /// The shortest time between two runs of the Schedules that one Workflow starts with these ticks.
-    /// Those that tick alike are one template.
+    /// Returns the shortest gap between runs of a Workflow that starts Schedules with these cron
+    /// expressions. Equal expressions share one template.
     fn gap(steps: &[&str]) -> Duration {
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {}});
         let template = |tick: &str| {

@@ -1,4 +1,4 @@
-//! Matchers: whom an experiment of ChaosBlade hits, how many, how hard and for how long.
+//! ChaosBlade matchers, which set the targets, count, intensity and duration of an experiment.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -12,19 +12,19 @@ use crate::fault::{
 use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement};
 
-/// Where pods are looked for when no namespace is named.
+/// Namespace searched if the experiment specifies none.
 const DEFAULT_NAMESPACE: &str = "default";
 
 const WHOM: &str = "at least one of the matchers names, labels, evict-count, evict-percent";
 
-/// The matchers of an experiment by name, each with its values joined by commas, as the tool does.
+/// The matchers of an experiment by name. Values are joined with commas, as ChaosBlade does.
 pub(super) struct Matchers {
     field: String,
     all: BTreeMap<String, (String, String)>,
 }
 
 impl Matchers {
-    /// Reads them, each once.
+    /// Reads the matchers and rejects duplicates.
     pub(super) fn read(experiment: &Field<'_>) -> Result<Self, Unreadable> {
         let list = experiment.get("matchers");
         let mut all = BTreeMap::new();
@@ -36,20 +36,20 @@ impl Matchers {
                 (text, value.path().to_owned()),
             );
             if known.is_some() {
-                return Err(name.unreadable("each matcher once"));
+                return Err(name.unreadable("a unique matcher name"));
             }
         }
         let field = list.path().to_owned();
         Ok(Self { field, all })
     }
 
-    /// The text of a matcher; an empty one is absent.
+    /// Returns the value of a matcher. An empty value counts as unset.
     fn text(&self, name: &str) -> Option<&str> {
         let found = self.all.get(name).map(|(text, _)| text.as_str());
         found.filter(|text| !text.is_empty())
     }
 
-    /// Where a matcher stands, or would.
+    /// Returns the field path of a matcher, or of the list if the matcher is missing.
     pub(super) fn path(&self, name: &str) -> String {
         let found = self.all.get(name);
         found.map_or_else(|| self.field.clone(), |(_, path)| path.clone())
@@ -61,14 +61,14 @@ impl Matchers {
         Unreadable::new(self.path(name), found, accepted)
     }
 
-    /// The parts of a matcher between commas.
+    /// Returns the comma-separated parts of a matcher.
     fn parts(&self, name: &str) -> Vec<String> {
         let parts = self.text(name).unwrap_or_default().split(',');
         let parts = parts.filter(|part| !part.is_empty());
         parts.map(str::to_owned).collect()
     }
 
-    /// A whole number from 1; a literal 0 is an error of the tool.
+    /// Parses a positive integer. ChaosBlade treats a literal 0 as an error.
     fn number(&self, name: &str, most: u32) -> Result<Option<u32>, Unreadable> {
         let Some(text) = self.text(name) else {
             return Ok(None);
@@ -77,37 +77,38 @@ impl Matchers {
         let number = number.filter(|number| (1..=most).contains(number));
         match number {
             Some(number) => Ok(Some(number)),
-            None if most == u32::MAX => Err(self.unreadable(name, "a whole number from 1")),
-            None => Err(self.unreadable(name, "a whole number from 1 to 100")),
+            None if most == u32::MAX => Err(self.unreadable(name, "an integer greater than 0")),
+            None => Err(self.unreadable(name, "an integer from 1 to 100")),
         }
     }
 
-    /// How strong a deed is, and whether it cuts off what it hits.
+    /// Returns the intensity of an action, and whether it isolates its targets.
     pub(super) fn strength(&self, deed: &Deed) -> Result<(Intensity, bool), Unreadable> {
         let mut intensity = Intensity::default();
         let Some((name, absent, set)) = deed.strength else {
             return Ok((intensity, false));
         };
         let number = |name: &str| self.text(name).map(|text| text.parse::<u32>().ok());
-        let unreadable = || self.unreadable(name, "a whole number");
+        let unreadable = || self.unreadable(name, "a non-negative integer");
         let strength = match number(name) {
             None => absent.ok_or_else(unreadable)?,
             Some(number) => number.ok_or_else(unreadable)?,
         };
-        // What a delay varies by comes on top of it.
+        // The jitter is added to the delay.
         let spread = number("offset").flatten().filter(|_| name == "time");
         let cut = set(&mut intensity, strength.saturating_add(spread.unwrap_or(0)));
         Ok((intensity, cut))
     }
 
-    /// Seconds, or a duration; without one, until the object is deleted.
+    /// Parses `timeout` as seconds or as a duration. Without it, the fault lasts until the object
+    /// is deleted.
     pub(super) fn lifetime(&self) -> Result<Lifetime, Unreadable> {
         let Some(text) = self.text("timeout") else {
             return Ok(Lifetime::Forever);
         };
         let seconds = text.parse::<u64>().ok().map(Duration::from_secs);
         let written = || parse_duration(text).ok();
-        let accepted = "a whole number of seconds, or a duration such as 10m";
+        let accepted = "an integer number of seconds, or a duration such as 10m";
         match seconds.or_else(written) {
             Some(Duration::ZERO) => Ok(Lifetime::Forever),
             Some(duration) => Ok(Lifetime::For(duration)),
@@ -115,7 +116,7 @@ impl Matchers {
         }
     }
 
-    /// How many: of all, of each group where there are groups.
+    /// Returns how many targets are hit, in total or per group if there are groups.
     fn mode(&self) -> Result<(Mode, String), Unreadable> {
         let count = self.number("evict-count", u32::MAX)?;
         let percent = self.number("evict-percent", 100)?;
@@ -129,12 +130,12 @@ impl Matchers {
         }
     }
 
-    /// The labels, each key with all its values.
+    /// Returns one requirement per label key, with all of that key's values.
     fn labels(&self) -> Result<Vec<Requirement>, Unreadable> {
         let mut values = BTreeMap::<String, Vec<String>>::new();
         for part in self.parts("labels") {
             let Some((key, value)) = part.split_once('=') else {
-                return Err(self.unreadable("labels", "key=value, several joined by commas"));
+                return Err(self.unreadable("labels", "comma-separated key=value pairs"));
             };
             values
                 .entry(key.to_owned())
@@ -158,7 +159,7 @@ impl Matchers {
         self.path(named)
     }
 
-    /// The pods that are hit.
+    /// Returns the targeted pods.
     pub(super) fn pods(&self) -> Result<Aim, Unreadable> {
         let (mode, amount) = self.mode()?;
         let target = Target {
@@ -182,7 +183,8 @@ impl Matchers {
         })
     }
 
-    /// Labels must all hold, but for pods that are named one of them is enough.
+    /// Builds the pod queries. All labels must match, unless pods are named, in which case any one
+    /// label is enough.
     fn queries(&self) -> Result<Vec<PodQuery>, Unreadable> {
         let namespaces = self.parts("namespace");
         let home = match namespaces.as_slice() {
@@ -208,7 +210,7 @@ impl Matchers {
         let one = |requirement: &Requirement| LabelSelector {
             requirements: vec![requirement.clone()],
         };
-        // A pod that an earlier query answers is not listed again.
+        // A pod that matches an earlier query is not listed again.
         let any = |(at, requirement)| PodQuery {
             names: names.clone(),
             labels: one(requirement),
@@ -218,7 +220,8 @@ impl Matchers {
         Ok(labels.iter().enumerate().map(any).collect())
     }
 
-    /// Nodes that are named are hit whatever their labels; groups of nodes are not counted apart.
+    /// Returns the targeted nodes. Named nodes are hit regardless of their labels, and node groups
+    /// are not counted separately.
     pub(super) fn nodes(&self) -> Result<Aim, Unreadable> {
         let (mode, _) = self.mode()?;
         let names = self.parts("names");

@@ -1,7 +1,8 @@
-//! ChaosBlade: experiments of a scope, a target and an action, and matchers that say whom they hit.
+//! Reader for ChaosBlade. Each experiment has a scope, a target and an action, plus matchers that
+//! select what it hits.
 //!
-//! Where neither a count nor a percentage is given, everything that matches is hit. A change of the
-//! spec destroys the experiments and makes them anew, so that it is judged like a new object.
+//! Without a count or a percentage, everything that matches is hit. A spec change destroys and
+//! recreates the experiments, so an update is judged like a new object.
 
 mod matchers;
 
@@ -13,24 +14,24 @@ use super::{Action, Aim, Effect, Fault, Intensity, Lifetime, Overlap, Reading, T
 use crate::object::{Field, Object};
 use matchers::Matchers;
 
-/// The one kind.
+/// The only kind in the API group.
 const KIND: &str = "ChaosBlade";
 const SCOPES: &str = "one of node, pod, container";
 
-/// Something that ChaosBlade does.
+/// A ChaosBlade target and its actions, mapped to a firebreak action.
 struct Deed {
     target: &'static str,
     actions: &'static [&'static str],
     action: Action,
     effect: Effect,
-    /// Whether it acts in an instant, whatever its timeout.
+    /// Whether the action is instantaneous, regardless of its timeout.
     once: bool,
-    /// The matcher that says how strong it is, what it is when that is absent, and how it is
-    /// written down.
+    /// The matcher that sets the intensity, its default value, and the function that stores the
+    /// value.
     strength: Option<(&'static str, Option<u32>, Set)>,
 }
 
-/// Writes a strength down; tells whether it is one that cuts a pod off.
+/// Stores an intensity value, and returns whether it is high enough to isolate a pod.
 type Set = fn(&mut Intensity, u32) -> bool;
 
 const DEEDS: &[Deed] = &[
@@ -54,7 +55,7 @@ const DEEDS: &[Deed] = &[
         intensity.cpu_percent = Some(percent);
         false
     }),
-    // An amount instead of a percentage may be all there is.
+    // An absolute amount instead of a percentage may be all of the memory.
     deed("mem", &["load"], Action::MemoryStress, Effect::Down).strong(
         "mem-percent",
         Some(100),
@@ -68,7 +69,7 @@ const DEEDS: &[Deed] = &[
         Some(100),
         |intensity, percent| {
             intensity.disk_fill_percent = Some(percent);
-            // A volume may be there instead, which nobody can tell.
+            // The path may be on a volume instead, but that cannot be determined.
             intensity.node_disk = percent >= EVICTING;
             false
         },
@@ -108,7 +109,7 @@ const DEEDS: &[Deed] = &[
         Effect::Isolated,
     ),
     deed("network", &["dns"], Action::DnsError, Effect::Degraded),
-    // A port that is in use is taken from who uses it.
+    // A port that is in use is taken from the process that uses it.
     deed("network", &["occupy"], Action::PodFailure, Effect::Down),
     deed("process", &["kill"], Action::ContainerKill, Effect::Down).once(),
     deed("process", &["stop"], Action::PodFailure, Effect::Down),
@@ -120,10 +121,10 @@ const DEEDS: &[Deed] = &[
     ),
 ];
 
-/// Targets that only a scope of their own name has.
+/// Targets that exist only in the scope of the same name.
 const OWN_SCOPE: &[&str] = &["pod", "container"];
 
-/// Targets whose actions run what their author writes, or change what programs are told.
+/// Targets whose actions run arbitrary code or change the responses that processes receive.
 const CODE: &[&str] = &["script", "strace"];
 
 const fn deed(
@@ -170,7 +171,7 @@ fn lose(intensity: &mut Intensity, percent: u32) -> bool {
     percent >= EXTREME_LOSS
 }
 
-/// Reads an object of ChaosBlade.
+/// Reads a ChaosBlade object.
 pub(super) fn read(object: &Object) -> Reading {
     let kind = object.root().get("kind");
     if object.reference().kind != KIND {
@@ -228,14 +229,14 @@ fn fault(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
 
 fn untold(scope: &str, target: &str, action: &str) -> String {
     let why = if CODE.contains(&target) {
-        "is code of its author's choice"
+        "runs arbitrary code"
     } else {
-        "is not known"
+        "has an unknown effect"
     };
-    format!("what {target} {action} of ChaosBlade does to a {scope} {why}")
+    format!("the ChaosBlade action \"{target} {action}\" on a {scope} {why}")
 }
 
-/// What loads a node is a stress of the node.
+/// Maps resource stress to `NodeStress` for experiments in the node scope.
 fn on_a_node(action: Action) -> Action {
     let loads = [
         Action::CpuStress,

@@ -1,5 +1,5 @@
-//! The flags of a program as its container gives them: arguments first, then variables named after
-//! the program and the flag.
+//! Command-line flags of a container. Arguments take precedence over environment variables named
+//! after the binary and the flag.
 
 use std::collections::BTreeMap;
 
@@ -7,27 +7,27 @@ use crate::fault::Unreadable;
 use crate::fault::shell::SHELLS;
 use crate::object::Field;
 
-/// How a value that Kubernetes puts in begins.
+/// Prefix of a variable reference that Kubernetes expands.
 const EXPANDED: &str = "$(";
 
-/// How an argument begins that stands for those in a file.
+/// Prefix of an argument that names a file of further arguments.
 const FROM_FILE: char = '@';
 
-const LITERAL: &str = "values that stand in the object";
+const LITERAL: &str = "literal values in the manifest";
 
-/// Flags by name, each with its value.
+/// Flag values by name.
 #[derive(Debug)]
 pub(super) struct Flags {
     all: BTreeMap<String, String>,
-    /// Where arguments stand.
+    /// Field path of the arguments.
     field: String,
-    /// A value that is only known where the program runs.
+    /// Error for a value that is only known at run time.
     unsettled: Option<Unreadable>,
 }
 
 impl Flags {
-    /// The flags of a container that runs `program`; `None` where it runs something else. `image`
-    /// tells whether its image is that of the program.
+    /// Reads the flags of a container, or returns `None` if it does not run `binary`.
+    /// `image_matches` is true if the container uses that binary's image.
     pub(super) fn of(
         container: &Field<'_>,
         program: &str,
@@ -55,7 +55,7 @@ impl Flags {
         Ok(Some(flags))
     }
 
-    /// `PROGRAM_SOME_FLAG` is `--some-flag`.
+    /// Reads flags from environment variables: `BINARY_SOME_FLAG` sets `--some-flag`.
     fn variables(&mut self, container: &Field<'_>, program: &str) -> Result<(), Unreadable> {
         let prefix = format!("{}_", program.to_uppercase());
         for variable in container.get("env").items()? {
@@ -77,7 +77,7 @@ impl Flags {
         Ok(())
     }
 
-    /// `--flag=value`, `--flag value`, `--flag` and `--no-flag`.
+    /// Parses `--flag=value`, `--flag value`, `--flag` and `--no-flag`.
     fn arguments(&mut self, words: &[String]) {
         let mut words = words.iter().peekable();
         while let Some(word) = words.next() {
@@ -96,13 +96,14 @@ impl Flags {
         }
     }
 
-    /// The value of a flag; an empty one is absent.
+    /// Returns the value of a flag. An empty value counts as unset.
     pub(super) fn text(&self, name: &str) -> Option<&str> {
         let found = self.all.get(name).map(String::as_str);
         found.filter(|text| !text.is_empty())
     }
 
-    /// Whether a flag is on. What is neither on nor off is not what it is by default.
+    /// Whether a boolean flag is on. A value that is invalid or only known at run time counts as
+    /// off, not as the default.
     pub(super) fn is_on(&self, name: &str, default: bool) -> bool {
         match self.text(name) {
             None => default && self.unsettled.is_none(),
@@ -110,12 +111,12 @@ impl Flags {
         }
     }
 
-    /// Refuses flags whose values are only known where the program runs.
+    /// Fails if any flag value is only known at run time.
     pub(super) fn settled(&self) -> Result<(), Unreadable> {
         self.unsettled.clone().map_or(Ok(()), Err)
     }
 
-    /// Where a flag stands, or would.
+    /// Returns the field path of a flag, whether or not it is set.
     pub(super) fn path(&self, name: &str) -> String {
         format!("{} --{name}", self.field)
     }
@@ -126,8 +127,8 @@ impl Flags {
     }
 }
 
-/// The words of a command line, and what in them stands for something else. A shell takes its text
-/// apart itself.
+/// Returns the tokens of a command line, and the prefix that marks an expansion in them. The
+/// arguments of a shell are split further, as the shell would do.
 fn words(given: Vec<String>) -> (Vec<String>, &'static str) {
     let shell = given.first().and_then(|word| word.rsplit('/').next());
     if !shell.is_some_and(|name| SHELLS.contains(&name)) {

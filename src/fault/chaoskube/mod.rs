@@ -1,8 +1,8 @@
-//! chaoskube: a program that deletes pods at random, every few minutes, for as long as it runs.
+//! Reader for chaoskube, which deletes random pods at an interval for as long as it runs.
 //!
-//! Its flags are all it has. Unless one of them arms it, it only says what it would do. It reduces
-//! the pods to one of each owner, and draws from those. Filters by name, age and time are not
-//! followed: whatever else matches may be hit.
+//! It is configured only by flags, and is in dry-run mode unless a flag turns that off. It reduces
+//! the candidates to one pod per owner and draws from those. Filters by name, age and time are not
+//! evaluated, so any pod that otherwise matches may be hit.
 
 mod flags;
 
@@ -21,19 +21,19 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 use crate::selector_text;
 use flags::Flags;
 
-/// The name of its program and of its image.
+/// Name of the binary and of the image.
 const PROGRAM: &str = "chaoskube";
 
-/// The time between two kills where no flag says it.
+/// Default interval between kills.
 const INTERVAL: Duration = Duration::from_mins(10);
 
-/// The label of every namespace that holds its name.
+/// Label that holds the name of every namespace.
 const NAMESPACE: &str = "kubernetes.io/metadata.name";
 
-/// Filters that cannot be bounded.
+/// Filters that are not evaluated, because their effect cannot be bounded.
 const UNFOLLOWED: &[&str] = &["included-pod-names", "excluded-pod-names", "minimum-age"];
 
-/// Reads the containers of a workload that run it.
+/// Reads the containers of a workload that run chaoskube.
 pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
     let mut found: Option<Experiment> = None;
     for container in containers(object)? {
@@ -49,7 +49,7 @@ pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
     Ok(found)
 }
 
-/// What it does with these flags; `None` where it only says it.
+/// Returns the experiment for these flags, or `None` in dry-run mode.
 fn armed(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadable> {
     if flags.is_on("dry-run", true) {
         return Ok(None);
@@ -69,10 +69,12 @@ fn armed(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadabl
         message,
     };
     let unfollowed = UNFOLLOWED.iter().filter(|name| flags.text(name).is_some());
-    let ignored =
-        |name: &&str| format!("--{name} is not followed: pods that it spares count as well");
+    let ignored = |name: &&str| {
+        format!("--{name} is not evaluated, so pods that it excludes still count as candidates")
+    };
     let hard = fault.intensity.grace == Some(Duration::ZERO);
-    let hard = hard.then(|| "with a grace period of 0 nothing is shut down in order".to_owned());
+    let hard =
+        hard.then(|| "with a grace period of 0, pods do not shut down gracefully".to_owned());
     let experiment = Experiment {
         schedule: Some(Recurrence {
             schedules: vec![format!("@every {}", format_duration(interval))],
@@ -91,7 +93,8 @@ fn armed(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadabl
     }))
 }
 
-/// Of several programs nobody knows how far apart they kill: each counts from when it started.
+/// Sets the shortest gap to zero. Each of several instances counts from its own start, so the time
+/// between their kills is unknown.
 fn at_any_time(mut experiment: Experiment) -> Experiment {
     if let Some(recurrence) = &mut experiment.schedule {
         recurrence.shortest_gap = Duration::ZERO;
@@ -107,7 +110,7 @@ fn interval(flags: &Flags) -> Result<Duration, Unreadable> {
     interval.ok_or_else(|| flags.unreadable("interval", "a duration such as 10m"))
 }
 
-/// How many programs do the same side by side.
+/// Returns the number of instances that run concurrently.
 fn programs(object: &Object) -> Result<Overlap, Unreadable> {
     let spec = object.spec();
     let copies = match object.reference().kind.as_str() {
@@ -124,7 +127,7 @@ fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
         None => 1,
         Some(text) => {
             let most = text.parse::<u32>().ok();
-            most.ok_or_else(|| flags.unreadable("max-kill", "a whole number"))?
+            most.ok_or_else(|| flags.unreadable("max-kill", "a non-negative integer"))?
         }
     };
     let labels = flags.path("labels");
@@ -149,7 +152,7 @@ fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
         intensity: Intensity {
-            // Below zero a pod has its own time.
+            // With a negative value, each pod's own grace period applies.
             grace: flags
                 .text("grace-period")
                 .and_then(|text| parse_duration(text).ok()),
@@ -161,7 +164,7 @@ fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
     })
 }
 
-/// One query for each kind of owner that is asked for.
+/// Returns one query for each requested owner kind.
 fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
     let (kinds, spared) = listed(flags, "kinds");
     let all = PodQuery {
@@ -186,8 +189,8 @@ fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
     Ok(kinds.map(of).collect())
 }
 
-/// The kinds of owner that stand for a kind of controller: what a ReplicaSet owns is taken to be of
-/// its Deployment, where it has one.
+/// Returns the owner kinds that a controller kind selects. Pods of a ReplicaSet are attributed to
+/// its Deployment, if it has one.
 fn owners(kind: &str) -> Vec<String> {
     let kind = kind.to_lowercase();
     if kind == "replicaset" {
@@ -197,8 +200,9 @@ fn owners(kind: &str) -> Vec<String> {
     }
 }
 
-/// The kinds of owner whose pods are spared with a kind. It looks at who owns a pod itself, by the kind as objects write
-/// it: what a Deployment makes is owned by a ReplicaSet, and nothing by a `statefulset`.
+/// Returns the owner kinds that excluding `kind` spares. chaoskube compares the pod's direct owner,
+/// case-sensitively: pods of a Deployment are owned by a ReplicaSet, and no pod is owned by a
+/// `statefulset`.
 fn left_out(kind: &str) -> Vec<String> {
     match kind {
         "Deployment" => Vec::new(),
@@ -207,7 +211,7 @@ fn left_out(kind: &str) -> Vec<String> {
     }
 }
 
-/// What a flag lists, and what it spares by a `!` in front.
+/// Splits a list flag into included items and items excluded with a leading `!`.
 fn listed(flags: &Flags, name: &str) -> (Vec<String>, Vec<String>) {
     let parts = flags.text(name).unwrap_or_default().split(',');
     let parts = parts.map(str::trim).filter(|part| !part.is_empty());
@@ -217,7 +221,8 @@ fn listed(flags: &Flags, name: &str) -> (Vec<String>, Vec<String>) {
     (bare(listed), bare(spared))
 }
 
-/// In which namespaces: one that its client is confined to, those listed, those of some labels.
+/// Returns the selected namespaces, from the client's namespace scope, the namespace list and the
+/// namespace labels.
 fn namespaces(flags: &Flags) -> Result<Namespaces, Unreadable> {
     if let Some(only) = flags.text("client-namespace-scope") {
         return Ok(Namespaces::Named(vec![only.to_owned()]));

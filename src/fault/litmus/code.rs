@@ -1,4 +1,4 @@
-//! Where an engine runs programs of its author's choice: images, commands, sidecars, probes.
+//! Finds arbitrary code that an engine runs: images, commands, sidecars and probes.
 
 use super::engine::Found;
 use super::env::Env;
@@ -11,7 +11,7 @@ use crate::object::Field;
 use crate::selector::LabelSelector;
 use crate::selector_text;
 
-/// What the engine itself runs besides its experiments.
+/// Checks what the engine runs in addition to its experiments.
 pub(super) fn of_engine(spec: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let components = spec.get("components");
     let runner = components.get("runner");
@@ -19,28 +19,28 @@ pub(super) fn of_engine(spec: &Field<'_>, found: &mut Found) -> Result<(), Unrea
     for name in ["command", "args"] {
         let field = runner.get(name);
         if !field.items()?.is_empty() {
-            found.arbitrary(&field, "a command of the author's choice");
+            found.arbitrary(&field, "a custom command");
         }
     }
     for sidecar in components.get("sidecar").items()? {
-        found.arbitrary(&sidecar, "a container of the author's choice");
+        found.arbitrary(&sidecar, "a sidecar container");
     }
     Ok(())
 }
 
-/// What the variables of a fault reach besides its victims.
+/// Checks whether a fault's environment variables reach beyond its targets.
 pub(super) fn of_shot(env: &Env, found: &mut Found) -> Result<(), Unreadable> {
     const ADDRESS: &str = "TARGET_NODE_IP";
     if !env.text(ADDRESS)?.is_empty() {
         found.untold(
             env.path(ADDRESS),
-            "the machine at this address may be another than the target node",
+            "the machine at this address may not be the target node",
         );
     }
     Ok(())
 }
 
-/// What one experiment runs besides its fault.
+/// Checks what an experiment runs in addition to its fault.
 pub(super) fn of_experiment(item: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let spec = item.get("spec");
     image(&spec.get("components").get("experimentImage"), found)?;
@@ -53,7 +53,7 @@ pub(super) fn of_experiment(item: &Field<'_>, found: &mut Found) -> Result<(), U
 fn image(field: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let image = field.text()?.unwrap_or_default();
     if !image.is_empty() && !own_image(image) {
-        found.arbitrary(field, "an image that Litmus does not bring along");
+        found.arbitrary(field, "an image that is not part of Litmus");
     }
     Ok(())
 }
@@ -64,7 +64,7 @@ fn probe(probe: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
         "httpProbe" => {
             let post = probe.get("httpProbe/inputs").get("method").get("post");
             if post.is_set() {
-                let why = "what a POST does cannot be told (GET only looks)";
+                let why = "the effect of a POST probe is unknown (only GET is read-only)";
                 found.untold(post.path().to_owned(), why);
             }
         }
@@ -83,7 +83,8 @@ fn probe(probe: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// A probe of metrics. A shell runs its client, with the query in double quotes and the rest as it is written.
+/// Checks a Prometheus probe. Its client runs in a shell, with the query in double quotes and the
+/// other inputs unquoted.
 fn metrics(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let fields = [("endpoint", false), ("query", true), ("queryPath", false)];
     for (name, is_quoted) in fields {
@@ -91,14 +92,14 @@ fn metrics(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
         let text = field.text()?.unwrap_or_default();
         let harmless = if is_quoted { stays_quoted } else { is_word };
         if !harmless(text) {
-            found.arbitrary(&field, "a text of which a shell may make commands");
+            found.arbitrary(&field, "a value that a shell may execute as a command");
         }
     }
     Ok(())
 }
 
-/// A probe that deletes. Of pods, it is a kill of everything it matches; deleting anything else may
-/// take away whatever hangs on it.
+/// Checks a probe that deletes objects. Deleting pods kills every pod that matches. Deleting
+/// anything else may also remove whatever depends on it.
 fn deletion(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     let text = |name: &'static str| Ok(inputs.get(name).text()?.unwrap_or_default());
     let resource = (text("group")?, text("resource")?);

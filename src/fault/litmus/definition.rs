@@ -1,19 +1,20 @@
-//! ChaosExperiment, as engines find it: which fault its image runs, and with which variables.
+//! The ChaosExperiment that an engine refers to: the fault that its image runs, and its environment
+//! variables.
 //!
-//! The name of an experiment is not the fault. It names the ChaosExperiment of the engine's
-//! namespace, whose arguments name the fault, and whose image says what is run at all.
+//! An experiment's name does not identify the fault. It names a ChaosExperiment in the engine's
+//! namespace, whose arguments name the fault and whose image determines what runs at all.
 
 use super::values::{fault_image, image_parts};
 use crate::fault::{Surroundings, Unreadable};
 use crate::object::{Field, Object};
 
-/// The kind that engines name.
+/// Group and kind of ChaosExperiment.
 const KIND: (&str, &str) = ("litmuschaos.io", "ChaosExperiment");
 
-/// What the program runs where its arguments name nothing.
+/// Fault that the binary runs if its arguments name none.
 const DEFAULT_FAULT: &str = "pod-delete";
 
-/// The words of which the commands of published definitions are made, beside the fault's name.
+/// Tokens that occur in the commands of published ChaosExperiments, apart from the fault name.
 const COMMAND_WORDS: &[&str] = &[
     "-c",
     "-u",
@@ -26,31 +27,31 @@ const COMMAND_WORDS: &[&str] = &[
     "sh",
 ];
 
-/// What is known of the definition that a name stands for.
+/// Result of looking up a ChaosExperiment by name.
 pub(super) enum Defined<'a> {
-    /// No definition is in view at all, so that this one may be any.
+    /// No ChaosExperiments are available, so this one could contain anything.
     Unseen,
-    /// There are definitions, and not this one.
+    /// ChaosExperiments are available, but none has this name.
     Missing,
-    /// This one.
+    /// The ChaosExperiment exists.
     By(Definition<'a>),
 }
 
-/// A definition.
+/// The `spec.definition` of a ChaosExperiment.
 pub(super) struct Definition<'a> {
     spec: Field<'a>,
 }
 
-/// What a definition runs.
+/// The command that a ChaosExperiment runs.
 pub(super) enum Program<'a> {
-    /// The fault of this name.
+    /// The fault with this name.
     Fault(&'a str),
-    /// Commands that no published definition has.
+    /// A command that no published ChaosExperiment uses.
     Commands,
 }
 
 impl<'a> Defined<'a> {
-    /// The definition that engines of `namespace` know by this name.
+    /// Looks up a ChaosExperiment by namespace and name.
     pub(super) fn find(surroundings: &'a Surroundings, namespace: &str, name: &str) -> Self {
         match surroundings.find(KIND, namespace, name) {
             Some(object) => Self::By(Definition {
@@ -63,28 +64,28 @@ impl<'a> Defined<'a> {
 }
 
 impl<'a> Definition<'a> {
-    /// The definition that is judged itself.
+    /// Returns the definition of the ChaosExperiment that is being judged.
     pub(super) fn own(object: &'a Object) -> Self {
         let spec = object.spec().get("definition");
         Self { spec }
     }
 
-    /// The list of its variables.
+    /// Returns the `env` field.
     pub(super) fn env(&self) -> Field<'a> {
         self.spec.get("env")
     }
 
-    /// The field of its image.
+    /// Returns the `image` field.
     pub(super) fn image(&self) -> Field<'a> {
         self.spec.get("image")
     }
 
-    /// The field of its arguments.
+    /// Returns the `args` field.
     pub(super) fn args(&self) -> Field<'a> {
         self.spec.get("args")
     }
 
-    /// What it runs. Of several names the last counts.
+    /// Parses the command and arguments. If several fault names are given, the last one wins.
     pub(super) fn program(&self) -> Result<Program<'a>, Unreadable> {
         let mut words = Vec::new();
         for list in [self.spec.get("command"), self.args()] {
@@ -108,22 +109,23 @@ impl<'a> Definition<'a> {
         Ok(Program::Fault(named))
     }
 
-    /// The image, where it is one that holds faults of Litmus.
+    /// Returns the image if it is a Litmus fault image.
     pub(super) fn faults(&self) -> Result<Option<&'a str>, Unreadable> {
         let image = self.image().text()?.unwrap_or_default();
         Ok(fault_image(image).then_some(image))
     }
 }
 
-/// The spec of an object beside the one that is judged; paths say which.
+/// Returns the spec of an object other than the one being judged. Its field paths include the
+/// object's reference.
 pub(super) fn elsewhere(object: &Object) -> Field<'_> {
     let none = &serde_json::Value::Null;
     let spec = object.value().get("spec").unwrap_or(none);
     Field::at(format!("{}: spec", object.reference()), spec)
 }
 
-/// Whether an image may hold faults from before 3.0, which asked no target for its kind. Tags that
-/// move along have been at 3 for years; what says nothing may be anything.
+/// Whether an image may contain faults from before 3.0, which did not check the kind of a target.
+/// Floating tags have pointed to version 3 for years. A tag without a version could be anything.
 pub(super) fn may_be_old(image: &str) -> bool {
     const MOVING: [&str; 2] = ["latest", "ci"];
     const FIRST: u32 = 3;

@@ -1,4 +1,4 @@
-//! ChaosEngine: experiments, run one after the other.
+//! Reader for ChaosEngine, which runs its experiments sequentially.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -14,12 +14,12 @@ use crate::fault::{
 };
 use crate::object::{Field, Object};
 
-/// What says whom faults hit.
+/// Group and kind of ChaosEngine, which specifies the targets of faults.
 pub(super) const ENGINE: (&str, &str) = (LITMUS, "ChaosEngine");
-/// What starts engines.
+/// Group and kind of ChaosSchedule, which starts engines.
 pub(super) const SCHEDULE: (&str, &str) = (LITMUS, "ChaosSchedule");
 
-/// What has been read of an engine so far.
+/// Faults, notes and errors collected while reading an engine.
 #[derive(Debug, Default)]
 pub(super) struct Found {
     pub(super) faults: Vec<Fault>,
@@ -27,9 +27,9 @@ pub(super) struct Found {
     pub(super) refusals: Vec<Unreadable>,
     /// Whether the engine is stopped.
     pub(super) stopped: bool,
-    /// How long the whole engine takes.
+    /// Total duration of the engine.
     pub(super) window: Option<Duration>,
-    /// When it recurs.
+    /// Recurrence, if a ChaosSchedule repeats the engine.
     pub(super) schedule: Option<Recurrence>,
 }
 
@@ -39,21 +39,21 @@ impl Found {
         self.notes.push(Note { field, message });
     }
 
-    /// Says once that nobody knows what an experiment stands for.
+    /// Adds a note, at most once, that no ChaosExperiment is available for an experiment's name.
     pub(super) fn unseen(&mut self, name: &Field<'_>) {
-        let message = "no ChaosExperiment is in view: what the published one says counts, or its program where that is worse";
+        let message = "no ChaosExperiment is available, so the defaults of the published one are assumed, or those of the Litmus binary where they are worse";
         if self.notes.iter().all(|note| note.message != message) {
             self.note(name.path(), message);
         }
     }
 
-    /// Adds what runs a program of its author's choice.
+    /// Adds a fault for arbitrary code.
     pub(super) fn arbitrary(&mut self, field: &Field<'_>, what: &str) {
-        let why = format!("{what} may do anything the service account may");
+        let why = format!("{what} can do anything that the ServiceAccount is allowed to do");
         self.untold(field.path().to_owned(), &why);
     }
 
-    /// Adds what nobody can tell beforehand. It is over when the engine is.
+    /// Adds a fault whose effect cannot be determined in advance. It ends with the engine.
     pub(super) fn untold(&mut self, field: String, why: &str) {
         self.faults.push(Fault {
             later: false,
@@ -83,18 +83,20 @@ pub(in crate::fault) fn read(object: &Object, surroundings: &Surroundings) -> Re
     Ok(Some(found.experiment(object)))
 }
 
-/// The engines of a ChaosSchedule carry its own label instead.
+/// Rejects an engine that sets the stop label. Engines started by a ChaosSchedule are exempt,
+/// because they carry the schedule's label.
 fn unstoppable(object: &Object, surroundings: &Surroundings) -> Option<Unreadable> {
     let label = object.label(STOP_LABEL)?;
     if started_by(object, label, surroundings) {
         return None;
     }
     let labels = object.root().get("metadata").get("labels");
-    let accepted = "no such label: with it, stopping the engine stops nothing";
+    let accepted = "no such label: it makes stopping the engine ineffective";
     Some(labels.get(STOP_LABEL).unreadable(accepted))
 }
 
-/// Whether a ChaosSchedule with this uid started the engine, as far as schedules are in view.
+/// Whether the ChaosSchedule with this UID started the engine. The schedule's existence is checked
+/// only if ChaosSchedules are available.
 fn started_by(engine: &Object, uid: &str, surroundings: &Surroundings) -> bool {
     let owners = engine.value().pointer("/metadata/ownerReferences");
     let mut owners = owners.and_then(Value::as_array).into_iter().flatten();
@@ -111,24 +113,27 @@ fn started_by(engine: &Object, uid: &str, surroundings: &Surroundings) -> bool {
     })
 }
 
-/// The operator adds its finalizer only where there is none, and without it the deletion of an
-/// engine ends nothing.
+/// Rejects finalizers that would displace the operator's. The operator adds its finalizer only to
+/// an engine that has none, and without it, deleting the engine does not stop the chaos.
 fn unfinished(object: &Object) -> Option<Unreadable> {
     let finalizers = object.root().get("metadata").get("finalizers");
     let listed = finalizers.value()?.as_array()?;
     let own = listed.iter().any(|it| it.as_str() == Some(ABORT));
-    let accepted = "none: beside another one the operator adds none of its own, and deleting the engine ends nothing";
+    let accepted = "no finalizers: the operator does not add its own if another is present, so deleting the engine would not stop the chaos";
     (!own && !listed.is_empty()).then(|| finalizers.unreadable(accepted))
 }
 
-/// A kind of Litmus that this version does not know.
+/// Rejects an unrecognized Litmus kind.
 pub(in crate::fault) fn read_unknown(object: &Object) -> Reading {
     let kind = object.root().get("kind");
     Err(kind.unreadable("ChaosEngine, ChaosExperiment, ChaosResult or ChaosSchedule"))
 }
 
-/// A record of what has happened.
-#[expect(clippy::unnecessary_wraps, reason = "the shape of a reader")]
+/// Reads a ChaosResult, which only records an outcome.
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "must match the signature of a reader"
+)]
 pub(in crate::fault) fn read_result(_: &Object) -> Reading {
     Ok(None)
 }
@@ -169,12 +174,12 @@ pub(super) fn engine(
     Ok(found)
 }
 
-/// The operator looks for the runner by a label that the engine may overwrite.
+/// Rejects an override of the label by which the operator finds the runner pod.
 fn hidden_runner(spec: &Field<'_>, found: &mut Found) {
     let runner = spec.get("components").get("runner");
     let label = runner.get("runnerLabels").get(STOP_LABEL);
     if label.is_set() {
-        let accepted = "no such label: with it, stopping the engine leaves its runner";
+        let accepted = "no such label: it leaves the runner running when the engine is stopped";
         found.refusals.push(label.unreadable(accepted));
     }
 }
@@ -184,13 +189,15 @@ fn each_once(items: &[Field<'_>]) -> Result<(), Unreadable> {
     for item in items {
         let name = item.get("name");
         if !names.insert(name.required_text()?) {
-            return Err(name.unreadable("each experiment once: the variables of both are mixed"));
+            return Err(name.unreadable(
+                "a unique experiment name: Litmus mixes the environment variables of duplicates",
+            ));
         }
     }
     Ok(())
 }
 
-/// Reads one experiment, and tells how long it takes; `None` where nothing ends it.
+/// Reads one experiment and returns its duration, or `None` if it never ends.
 fn experiment(
     item: &Field<'_>,
     scene: &Scene<'_>,
@@ -217,8 +224,8 @@ fn stopped(spec: &Field<'_>) -> Result<bool, Unreadable> {
     }
 }
 
-/// Experiments run one after the other, and nobody knows when the last is over. What nobody can
-/// tell is over when the engine is.
+/// Extends fault lifetimes to the duration of the engine. Experiments run sequentially, and the
+/// time at which each ends is unknown. Faults with an unknown effect end with the engine.
 fn spread(found: &mut Found, experiments: usize) {
     let whole = found.window.map_or(Lifetime::Forever, Lifetime::For);
     let mut first = None;
@@ -232,7 +239,7 @@ fn spread(found: &mut Found, experiments: usize) {
     }
 }
 
-/// Helpers that are killed at once leave behind what they were to take back.
+/// Adds a note if the grace period is too short for helper pods to revert their faults.
 fn helpers(spec: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     const ENOUGH: i64 = 30;
     let grace = spec.get("terminationGracePeriodSeconds");
@@ -241,7 +248,7 @@ fn helpers(spec: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     if seconds < ENOUGH && found.faults.iter().any(helped) {
         found.note(
             grace.path(),
-            "below 30, an aborted helper is killed before it takes its fault back",
+            "below 30 seconds, an aborted helper pod is killed before it reverts its fault",
         );
     }
     Ok(())

@@ -1,5 +1,5 @@
-//! The environment of a Litmus fault: which value of a variable is in effect, and what is told of
-//! those that are not read as they are written.
+//! Environment variables of a Litmus fault: their effective values, and diagnostics for values that
+//! Litmus does not parse as the author intended.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -11,56 +11,58 @@ use super::values::{grammar, is_harmless, is_number};
 use crate::fault::{Note, Unreadable};
 use crate::object::Field;
 
-/// The variables of one experiment of an engine.
+/// The environment variables of one experiment of an engine.
 ///
-/// Those of the ChaosExperiment lie below the engine's. Where it is not in view, both the default of
-/// the published one and that of the program are possible for what the engine does not set. A
-/// variable that is set to nothing has the program's default, not the published one.
+/// The engine's variables override those of the ChaosExperiment. If the ChaosExperiment is not
+/// available, a variable that the engine does not set may have the default of either the published
+/// ChaosExperiment or the binary. An empty value selects the binary's default, not the published
+/// one.
 pub(super) struct Env {
-    /// Path of the engine's list.
+    /// Field path of the engine's `env` list.
     path: String,
     settings: BTreeMap<String, Setting>,
-    /// Whether the ChaosExperiment is in view, so that what is not set nowhere is set.
+    /// Whether the ChaosExperiment is available, so that a variable missing here is known to be
+    /// unset.
     complete: bool,
-    /// What the author should know of numbers that were asked for, by variable.
+    /// Notes and errors about the numbers read so far, by variable name.
     told: RefCell<BTreeMap<String, Told>>,
 }
 
 struct Setting {
     value: Written,
-    /// Whether the ChaosExperiment says so, and not the engine.
+    /// Whether the value comes from the ChaosExperiment and not from the engine.
     inherited: bool,
 }
 
 enum Written {
     Text(String),
-    /// Taken from a Secret, a ConfigMap or a field, which this object does not show.
+    /// A `valueFrom` reference to a Secret, ConfigMap or field, whose value is not in this object.
     Elsewhere,
 }
 
-/// What is told of a variable.
+/// The note and the error for one variable.
 #[derive(Default)]
 struct Told {
     note: Option<String>,
     refusal: Option<Unreadable>,
 }
 
-/// A variable that holds a number, and what it is when the engine does not say.
+/// A numeric environment variable and its defaults.
 #[derive(Clone, Copy)]
 pub(super) struct Knob {
     pub(super) name: &'static str,
-    /// What the published ChaosExperiment sets.
+    /// Default in the published ChaosExperiment.
     pub(super) chart: u32,
-    /// What the program takes for an empty value.
+    /// Default that the binary uses for an empty value.
     pub(super) program: u32,
-    /// Whether `20-40` means a random number between the two.
+    /// Whether `20-40` means a random number in that range.
     pub(super) ranged: bool,
-    /// Whether 0 means one nevertheless.
+    /// Whether 0 still selects one target.
     pub(super) at_least_one: bool,
 }
 
 impl Knob {
-    /// A knob whose two defaults are the same.
+    /// Creates a variable whose two defaults are equal.
     pub(super) const fn new(name: &'static str, default: u32) -> Self {
         Self {
             name,
@@ -71,7 +73,7 @@ impl Knob {
         }
     }
 
-    /// The percentage of a list, of which one is taken at least.
+    /// Creates a percentage of a list, from which at least one item is selected.
     pub(super) const fn share(name: &'static str, default: u32) -> Self {
         Self {
             at_least_one: true,
@@ -79,13 +81,13 @@ impl Knob {
         }
     }
 
-    /// The same knob, where the program has another default than the chart.
+    /// Sets a default for the binary that differs from the chart's.
     pub(super) const fn program(mut self, default: u32) -> Self {
         self.program = default;
         self
     }
 
-    /// The same knob, where the program understands ranges.
+    /// Marks the variable as accepting ranges.
     pub(super) const fn ranged(mut self) -> Self {
         self.ranged = true;
         self
@@ -93,18 +95,18 @@ impl Knob {
 
     fn accepted(self) -> &'static str {
         if self.ranged {
-            "a whole number of up to 9 digits without a unit, or a range such as 20-40"
+            "an integer of up to 9 digits without a unit, or a range such as 20-40"
         } else {
-            "a whole number of up to 9 digits without a unit"
+            "an integer of up to 9 digits without a unit"
         }
     }
 }
 
-/// Variables with which an experiment could pass for another.
+/// Variables that would let an experiment impersonate another.
 const IDENTITY: &[&str] = &["CHAOSENGINE", "CHAOS_UID", "EXPERIMENT_NAME"];
 
 impl Env {
-    /// Reads the variables of an experiment of an engine, over those of its `definition`.
+    /// Reads the variables of an engine's experiment, layered over those of its `definition`.
     pub(super) fn of(
         experiment: &Field<'_>,
         definition: Option<&Field<'_>>,
@@ -119,7 +121,7 @@ impl Env {
         Ok(env)
     }
 
-    /// Reads the list of variables at `field`, below which there is nothing.
+    /// Reads the variables at `field`, with no inherited values.
     pub(super) fn alone(field: &Field<'_>) -> Result<Self, Unreadable> {
         let mut env = Self::empty(field, true);
         env.read(field, false)?;
@@ -136,7 +138,7 @@ impl Env {
         }
     }
 
-    /// Adds a list. Of two with one name the last counts.
+    /// Adds a list of variables. For duplicate names, the last one wins.
     fn read(&mut self, field: &Field<'_>, inherited: bool) -> Result<(), Unreadable> {
         for item in field.items()? {
             let name = item.get("name").required_text()?;
@@ -150,7 +152,7 @@ impl Env {
     fn refuse_unsafe(&self) -> Result<(), Unreadable> {
         for (name, setting) in &self.settings {
             if IDENTITY.contains(&name.as_str()) {
-                let accepted = "no such variable: it hides the experiment from the engine's stop";
+                let accepted = "no such variable: it prevents the experiment from being stopped with the engine";
                 return Err(self.unreadable(name, accepted));
             }
             let Some(grammar) = grammar(name) else {
@@ -165,7 +167,8 @@ impl Env {
                 continue;
             }
             let refusal = self.unreadable(name, grammar.accepted);
-            // A number that is none does no harm in a shell, and is read as some number.
+            // A malformed number like this is harmless in a shell, and is still parsed as some
+            // number.
             if !is_number(name) || !text.is_some_and(is_harmless) {
                 return Err(refusal);
             }
@@ -174,7 +177,7 @@ impl Env {
         Ok(())
     }
 
-    /// Says what the author of a variable should know.
+    /// Adds a note for the author about a variable.
     pub(super) fn note(&self, name: &str, message: &str) {
         let mut told = self.told.borrow_mut();
         told.entry(name.to_owned()).or_default().note = Some(message.to_owned());
@@ -185,15 +188,14 @@ impl Env {
         self.told.borrow_mut().insert(name.to_owned(), told);
     }
 
-    /// Refuses a variable that is read nevertheless.
+    /// Records an error for a variable without stopping the read.
     pub(super) fn refuse(&self, name: &str, accepted: &str) {
         let refusal = self.unreadable(name, accepted);
         let mut told = self.told.borrow_mut();
         told.entry(name.to_owned()).or_default().refusal = Some(refusal);
     }
 
-    /// What the author should know of the numbers that were asked for, and those of them that are
-    /// refused.
+    /// Returns the notes and errors about the variables read so far.
     pub(super) fn told(&self) -> (Vec<Note>, Vec<Unreadable>) {
         let (mut notes, mut refusals) = (Vec::new(), Vec::new());
         for (name, told) in self.told.borrow().iter() {
@@ -206,17 +208,17 @@ impl Env {
         (notes, refusals)
     }
 
-    /// The path of a variable, as a denial names it.
+    /// Returns the field path of a variable, as shown in denials.
     pub(super) fn path(&self, name: &str) -> String {
         format!("{}[{name}]", self.path)
     }
 
-    /// An error about a variable.
+    /// Builds an error about a variable.
     pub(super) fn unreadable(&self, name: &str, accepted: impl Into<String>) -> Unreadable {
         let setting = self.settings.get(name);
         let mut found = match setting.map(|setting| &setting.value) {
             None => "missing".to_owned(),
-            Some(Written::Elsewhere) => "a value from elsewhere".to_owned(),
+            Some(Written::Elsewhere) => "a valueFrom reference".to_owned(),
             Some(Written::Text(text)) => format!("\"{}\"", text.escape_debug()),
         };
         if setting.is_some_and(|setting| setting.inherited) {
@@ -225,24 +227,24 @@ impl Env {
         Unreadable::new(self.path(name), found, accepted)
     }
 
-    /// Whether the engine or its ChaosExperiment sets the variable, be it to nothing.
+    /// Whether the engine or its ChaosExperiment sets the variable, even to an empty value.
     pub(super) fn sets(&self, name: &str) -> bool {
         self.settings.contains_key(name)
     }
 
-    /// Whether the variable may have the value that the published ChaosExperiment gives it.
+    /// Whether the variable may have the default of the published ChaosExperiment.
     pub(super) fn may_be_published(&self, name: &str) -> bool {
         !self.complete && !self.sets(name)
     }
 
-    /// The names of all variables that are set.
+    /// Returns the names of all variables that are set.
     pub(super) fn names(&self) -> impl Iterator<Item = &str> {
         self.settings.keys().map(String::as_str)
     }
 
-    /// The text of a variable, empty where nothing sets it.
+    /// Returns the value of a variable, or an empty string if it is unset.
     pub(super) fn text(&self, name: &str) -> Result<&str, Unreadable> {
-        let accepted = "a plain value: what stands elsewhere may change after admission";
+        let accepted = "a literal value: a referenced value may change after admission";
         match self.settings.get(name).map(|setting| &setting.value) {
             None => Ok(""),
             Some(Written::Text(text)) if !text.contains("$(") => Ok(text),
@@ -250,7 +252,7 @@ impl Env {
         }
     }
 
-    /// Whether a switch is on, as Go reads it; `default` where nothing says so.
+    /// Parses a boolean as Go does. Returns `default` if the variable is unset or empty.
     pub(super) fn is_on(&self, name: &str, default: bool) -> Result<bool, Unreadable> {
         const TRUE: [&str; 3] = ["1", "t", "true"];
         let text = self.text(name)?;
@@ -258,7 +260,7 @@ impl Env {
         Ok(says || text.is_empty() && default)
     }
 
-    /// The items of a list, trimmed and without the blank ones.
+    /// Returns the trimmed, non-empty items of a comma-separated list.
     pub(super) fn list(&self, name: &str) -> Result<Vec<String>, Unreadable> {
         let items = self.text(name)?.split(',').map(str::trim);
         Ok(items
@@ -267,8 +269,8 @@ impl Env {
             .collect())
     }
 
-    /// The numbers that a variable may stand for, as Litmus reads it. What a person would read
-    /// otherwise is told.
+    /// Returns the range of numbers that Litmus may parse from a variable. Adds a diagnostic if
+    /// that differs from how a person would read the value.
     pub(super) fn number(&self, knob: Knob) -> Result<Span, Unreadable> {
         let text = self.text(knob.name)?;
         if self.may_be_published(knob.name) {
@@ -284,7 +286,7 @@ impl Env {
         let reading = number::read(text, knob.ranged);
         let mut note = format!("\"{}\" {}", text.escape_debug(), reading.told());
         if knob.at_least_one && reading.span.most == 0 {
-            note += ", and at least one is hit";
+            note += ", but at least one target is hit";
         } else if reading.plain {
             return Ok(reading.span);
         }
@@ -293,7 +295,8 @@ impl Env {
         Ok(reading.span)
     }
 
-    /// Nothing is a number too, and not always the one that the published ChaosExperiment has.
+    /// Adds a note for an empty value, whose default may differ from that of the published
+    /// ChaosExperiment.
     fn tell_default(&self, knob: Knob) {
         let own = self.settings.get(knob.name);
         if own.is_none_or(|setting| setting.inherited) {
@@ -301,12 +304,12 @@ impl Env {
         }
         let note = match (knob.program, knob.chart == knob.program) {
             (0, true) if knob.at_least_one => {
-                "\"\" is read as 0, and at least one is hit".to_owned()
+                "\"\" is read as 0, but at least one target is hit".to_owned()
             }
             (0, true) => return,
             (_, true) => format!("\"\" is read as {}, the default", knob.program),
             (_, false) => format!(
-                "\"\" is read as {}, the default of the program, not as the {} of the published ChaosExperiment",
+                "\"\" is read as {}, the default of the Litmus binary, not as {}, the default of the published ChaosExperiment",
                 knob.program, knob.chart
             ),
         };
@@ -314,8 +317,8 @@ impl Env {
     }
 }
 
-/// A value as Kubernetes would pass it on. Numbers without quotes, which occur in embedded
-/// manifests, are taken as they are written.
+/// Returns a value as Kubernetes would pass it to the container. Unquoted numbers, which occur in
+/// embedded manifests, are taken as written.
 fn written(item: &Field<'_>) -> Result<Written, Unreadable> {
     if item.get("valueFrom").is_set() {
         return Ok(Written::Elsewhere);

@@ -1,5 +1,6 @@
-//! ChaosExperiment, about to be written. It injects nothing by itself, but it decides what engines
-//! do: those of its namespace that name it, and schedules, are judged as if they were written again.
+//! Reader for a ChaosExperiment that is being created or updated. It injects nothing by itself, but
+//! it determines what engines do. The engines and schedules in its namespace that refer to it are
+//! therefore judged as if they were written again.
 
 use super::definition::{Definition, Program, elsewhere};
 use super::engine::{ENGINE, Found, SCHEDULE, engine};
@@ -11,10 +12,10 @@ use super::values::is_number;
 use crate::fault::{Reading, Surroundings, Unreadable};
 use crate::object::{Field, Object};
 
-/// Variables that would aim every engine that names the definition at something of its own.
+/// Variables that would override the targets of every engine that refers to the ChaosExperiment.
 const AIMS: &[&str] = &["CHAOS_NAMESPACE", "TARGETS", "TARGET_PODS"];
 
-/// Numbers that never reach a shell.
+/// Numeric variables that never reach a shell.
 const NUMBERS: &[&str] = &[
     "APP_AFFECT_PERC",
     "CHAOS_INTERVAL",
@@ -45,31 +46,30 @@ pub(in crate::fault) fn read(object: &Object, surroundings: &Surroundings) -> Re
     if found.faults.is_empty() {
         found.note(
             "spec.definition",
-            "injects nothing by itself; each engine that names it is judged when it is written",
+            "injects nothing by itself; each ChaosEngine that refers to it is evaluated when it is created or updated",
         );
     }
     Ok(Some(found.experiment(object)))
 }
 
-/// The image has to be one that holds faults, and the arguments have to name one.
+/// Checks that the image is a Litmus fault image and that the arguments name a fault.
 fn words(definition: &Definition<'_>, found: &mut Found) -> Result<(), Unreadable> {
     if definition.faults()?.is_none() {
-        let accepted =
-            "go-runner or py-runner of Litmus, from any registry: another image may do anything";
+        let accepted = "the Litmus go-runner or py-runner image, from any registry: other images can run arbitrary code";
         found.refusals.push(definition.image().unreadable(accepted));
     }
     let accepted = match definition.program()? {
         Program::Fault(name) if HubFault::run_as(name).is_some() => return Ok(()),
-        Program::Fault(_) => "-name and a fault of the Litmus hub, such as pod-delete",
+        Program::Fault(_) => "-name followed by a Litmus hub fault, such as pod-delete",
         Program::Commands => {
-            "./experiments -name and a fault of the Litmus hub, and no other command"
+            "./experiments -name followed by a Litmus hub fault, and no other command"
         }
     };
     found.refusals.push(definition.args().unreadable(accepted));
     Ok(())
 }
 
-/// Its variables may neither aim nor hold numbers that are not read as they are written.
+/// Rejects variables that set targets, and numbers that Litmus would not parse as written.
 fn numbers(list: &Field<'_>, found: &mut Found) {
     let env = match Env::alone(list) {
         Ok(env) => env,
@@ -82,28 +82,27 @@ fn numbers(list: &Field<'_>, found: &mut Found) {
         let text = env.text(name).unwrap_or_default();
         let number = NUMBERS.contains(&name) || is_number(name);
         if AIMS.contains(&name) && !text.is_empty() {
-            let accepted = "no such variable here: engines say themselves whom they hit";
+            let accepted = "no such variable in a ChaosExperiment: set targets in the ChaosEngine";
             found.refusals.push(env.unreadable(name, accepted));
         } else if number && !text.is_empty() && !number::read(text, true).plain {
-            let accepted =
-                "a whole number of up to 9 digits without a unit, or a range such as 20-40";
+            let accepted = "an integer of up to 9 digits without a unit, or a range such as 20-40";
             found.refusals.push(env.unreadable(name, accepted));
         } else if name == DURATION && number::digits(text) == Some(0) {
             found
                 .refusals
-                .push(env.unreadable(name, "1 or more seconds"));
+                .push(env.unreadable(name, "at least 1 second"));
         }
     }
 }
 
-/// Who runs the definition that is about to be written.
+/// Evaluates the engines and schedules that use the ChaosExperiment being written.
 struct Users<'a> {
     object: &'a Object,
     surroundings: &'a Surroundings,
 }
 
 impl Users<'_> {
-    /// Adds what an engine would do by the new definition, unless it is stopped.
+    /// Adds what an engine would do with the new ChaosExperiment, unless the engine is stopped.
     fn engine(&self, used: &Object, found: &mut Found) {
         let spec = elsewhere(used);
         if self.names(&spec) {
@@ -126,7 +125,7 @@ impl Users<'_> {
         &self.object.reference().namespace
     }
 
-    /// Whether the spec of an engine names the definition. What cannot be understood may.
+    /// Whether an engine spec refers to the ChaosExperiment. An invalid spec is assumed to.
     fn names(&self, spec: &Field<'_>) -> bool {
         let wanted = self.object.reference().name.as_str();
         let Ok(items) = spec.get("experiments").items() else {
@@ -141,7 +140,8 @@ impl Users<'_> {
     }
 }
 
-/// What is stopped is judged when it is set going.
+/// Merges the findings of one dependent. A stopped one is skipped, because it is judged when it is
+/// restarted.
 fn add(used: Result<Found, Unreadable>, found: &mut Found) {
     match used {
         Ok(used) if used.stopped => {}
@@ -151,7 +151,10 @@ fn add(used: Result<Found, Unreadable>, found: &mut Found) {
             found.refusals.extend(used.refusals);
         }
         Err(refusal) => {
-            found.untold(refusal.field.clone(), "it runs this and cannot be read");
+            found.untold(
+                refusal.field.clone(),
+                "an object that may run this ChaosExperiment cannot be parsed",
+            );
             found.refusals.push(refusal);
         }
     }

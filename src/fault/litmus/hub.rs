@@ -1,75 +1,75 @@
-//! The faults of the Litmus hub, as a table: how each selects, what it does, and how long.
+//! Table of the Litmus hub faults, with their target selection, effect and duration.
 
 use super::env::Knob;
 use super::strength::{self, Set};
 use crate::fault::{Action, Effect, Intensity};
 
-/// A fault of the hub.
+/// A fault from the Litmus hub.
 pub(super) struct HubFault {
-    /// As `experiments[].name` writes it.
+    /// Name as used in `experiments[].name`.
     pub(super) name: &'static str,
-    /// How its victims are chosen.
+    /// Method of target selection.
     pub(super) select: Select,
-    /// Its kind.
+    /// The corresponding firebreak action.
     pub(super) action: Action,
-    /// What it does at its default strength.
+    /// Effect at the default intensity.
     pub(super) effect: Effect,
-    /// How many seconds it lasts.
+    /// Variable that holds the duration in seconds.
     pub(super) duration: Knob,
-    /// How strong it is, where that cannot be set.
+    /// Intensity, if it is not configurable.
     pub(super) intensity: Intensity,
-    /// Reads how strong it is, where that can be set.
+    /// Reader of the intensity, if it is configurable.
     pub(super) strength: Option<Set>,
-    /// Whether it chooses its victims anew in every round.
+    /// Whether the fault selects new targets in every round.
     pub(super) redraws: bool,
-    /// How much longer than its duration it may last; `None` where nothing ends it.
+    /// Maximum lifetime as a multiple of the duration, or `None` if the fault never ends.
     pub(super) stretch: Option<u32>,
-    /// In which order the program takes its victims when nothing says so.
+    /// Order in which the binary hits the targets if `SEQUENCE` is unset.
     pub(super) order: Order,
 }
 
-/// Whether the victims of one experiment are taken together or in turn.
+/// Whether an experiment hits its targets in parallel or serially.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Order {
-    /// All at the same time.
+    /// All targets at the same time.
     Together,
-    /// One after the other.
+    /// One target at a time.
     InTurn,
-    /// One or the other, nobody knows which.
+    /// Parallel or serial; which one is unknown.
     Either,
-    /// The program refuses to run.
+    /// The binary refuses to run.
     Refused,
 }
 
-/// How a fault chooses its victims.
+/// The way in which a fault selects its targets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Select {
-    /// The selection that most pod faults share.
+    /// The selection that most pod faults use.
     Pods,
-    /// The same, without a node label and without ranges.
+    /// Like `Pods`, but without a node label or ranges.
     PodsPlain,
-    /// Every pod with the first label.
+    /// Every pod that matches the first label.
     Partition,
-    /// The pods of the workloads with the first label.
+    /// The pods of the workloads that match the first label.
     Workloads,
     /// A percentage of the nodes.
     ManyNodes,
-    /// One node, perhaps one that hosts a pod with the first label.
+    /// One node, possibly one that hosts a pod that matches the first label.
     OneNode,
-    /// The broker of a Kafka cluster, and whatever the target names.
+    /// The broker of a Kafka cluster, plus the engine's targets.
     Broker,
-    /// Machines of a cloud, by their ids where they are named.
+    /// Cloud instances, by ID if they are listed.
     Machines(&'static Machines),
-    /// Nothing of this cluster that could be named; why.
+    /// Targets that cannot be identified in this cluster, with a description.
     Elsewhere(&'static str),
 }
 
-/// How a variable names machines of a cloud.
+/// A variable that lists cloud instances.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Machines {
-    /// The variable that lists them.
+    /// Name of the variable.
     pub(super) list: &'static str,
-    /// What stands before them at the end of the name that a Node carries in `spec.providerID`.
+    /// Text that precedes the instance name at the end of a Node's `spec.providerID`.
     pub(super) prefix: &'static str,
 }
 
@@ -87,12 +87,12 @@ const GCP: Machines = Machines {
 };
 
 impl HubFault {
-    /// The fault that a ChaosExperiment of this name is published for.
+    /// Looks up a fault by the name of its published ChaosExperiment.
     pub(super) fn named(name: &str) -> Option<&'static Self> {
         HUB.iter().find(|fault| fault.name == name)
     }
 
-    /// The fault that the program runs when its arguments name it so.
+    /// Looks up the fault that the binary runs for this `-name` argument.
     pub(super) fn run_as(name: &str) -> Option<&'static Self> {
         match PUBLISHED_AS.iter().find(|(_, program)| *program == name) {
             Some((published, _)) => Self::named(published),
@@ -101,7 +101,7 @@ impl HubFault {
     }
 }
 
-/// Names of published objects that no program knows.
+/// Names of published ChaosExperiments that no binary recognizes.
 const OBJECTS_ONLY: &[&str] = &[
     "ec2-stop-by-id",
     "ec2-stop-by-tag",
@@ -109,22 +109,23 @@ const OBJECTS_ONLY: &[&str] = &[
     "vmware-vm-poweroff",
 ];
 
-/// Objects that are published under another name than their fault, where the fault has no row.
+/// ChaosExperiments published under a name other than that of their fault, where the fault has no
+/// row of its own.
 const PUBLISHED_AS: &[(&str, &str)] = &[("vmware-vm-poweroff", "vm-poweroff")];
 
-/// What to write instead of a name that the hub does not have.
+/// Suggests a replacement for a name that is not in the hub.
 pub(super) fn suggestion(name: &str) -> String {
     let bare = name.rsplit('/').next().unwrap_or(name);
     if HubFault::named(bare).is_some() {
-        return format!("{bare}: the part in front is a category of the hub, not part of the name");
+        return format!("{bare}: the prefix is a hub category, not part of the name");
     }
     match ALIASES.iter().find(|(alias, _)| *alias == bare) {
         Some((_, real)) => (*real).to_owned(),
-        None => "the name of a fault of the Litmus hub, such as pod-delete".to_owned(),
+        None => "the name of a Litmus hub fault, such as pod-delete".to_owned(),
     }
 }
 
-/// Names that people write, and what they mean.
+/// Common mistaken names, with a suggestion for each.
 const ALIASES: &[(&str, &str)] = &[
     ("network-partition", "pod-network-partition"),
     ("network-latency", "pod-network-latency"),
@@ -133,14 +134,14 @@ const ALIASES: &[(&str, &str)] = &[
     ("network-duplication", "pod-network-duplication"),
     (
         "disk-loss",
-        "ebs-loss-by-id, ebs-loss-by-tag, azure-disk-loss or gcp-vm-disk-loss: there is no general one",
+        "ebs-loss-by-id, ebs-loss-by-tag, azure-disk-loss or gcp-vm-disk-loss: there is no generic disk loss fault",
     ),
     ("dns-chaos", "pod-dns-error or pod-dns-spoof"),
     ("node-reboot", "node-restart or node-poweroff"),
     ("pod-kill", "pod-delete"),
     (
         "pod-failure",
-        "pod-delete: Litmus has no equal of pod-failure",
+        "pod-delete: Litmus has no equivalent of pod-failure",
     ),
     ("cpu-hog", "pod-cpu-hog or node-cpu-hog"),
     ("memory-hog", "pod-memory-hog or node-memory-hog"),
@@ -150,9 +151,9 @@ const ALIASES: &[(&str, &str)] = &[
     ("vm-poweroff", "vmware-vm-poweroff"),
 ];
 
-const INSTANCES: &str = "it stops machines of a cloud, which may be nodes of this cluster";
-const VOLUMES: &str = "it detaches disks of a cloud, which may hold the data of this cluster";
-const COMMANDS: &str = "it runs commands on machines of a cloud";
+const INSTANCES: &str = "the fault stops cloud instances, which may be nodes of this cluster";
+const VOLUMES: &str = "the fault detaches cloud disks, which may hold data of this cluster";
+const COMMANDS: &str = "the fault runs commands on cloud instances";
 
 const HUB: &[HubFault] = &[
     HubFault {
@@ -223,7 +224,7 @@ const HUB: &[HubFault] = &[
     .lasts(60, 30),
     plain("pod-dns-error", Action::DnsError, Effect::Degraded),
     plain("pod-dns-spoof", Action::DnsRandom, Effect::Degraded),
-    // A port that does not speak HTTP is as good as cut off by the proxy in front of it.
+    // The injected proxy effectively cuts off a port that does not serve HTTP.
     pods("pod-http-latency", Action::HttpFault, Effect::Isolated).reads(strength::http_latency),
     pods("pod-http-reset-peer", Action::HttpFault, Effect::Isolated),
     pods("pod-http-status-code", Action::HttpFault, Effect::Isolated),
@@ -286,14 +287,14 @@ const HUB: &[HubFault] = &[
     cloud(
         "rds-instance-stop",
         Action::MachineFault,
-        "it stops databases of a cloud",
+        "the fault stops cloud databases",
     ),
     cloud("vmware-vm-poweroff", Action::NodeStop, INSTANCES),
     cloud("redfish-node-restart", Action::NodeRestart, INSTANCES),
     cloud(
         "k6-loadgen",
         Action::ArbitraryCode,
-        "it runs a script from a Secret",
+        "the fault runs a script from a Secret",
     ),
 ];
 
@@ -343,25 +344,25 @@ const fn cloud(name: &'static str, action: Action, why: &'static str) -> HubFaul
 }
 
 impl HubFault {
-    /// The same fault with these default durations, of the chart and of the program.
+    /// Sets the default durations of the chart and of the binary.
     const fn lasts(mut self, chart: u32, program: u32) -> Self {
         self.duration = Knob::new("TOTAL_CHAOS_DURATION", chart).program(program);
         self
     }
 
-    /// The same fault, whose strength is read so.
+    /// Sets the reader of the intensity.
     const fn reads(mut self, strength: Set) -> Self {
         self.strength = Some(strength);
         self
     }
 
-    /// The same fault, whose victims the program takes in this order by itself.
+    /// Sets the order in which the binary hits targets by default.
     const fn ordered(mut self, order: Order) -> Self {
         self.order = order;
         self
     }
 
-    /// The same fault, always of this strength.
+    /// Sets a fixed intensity.
     const fn at(mut self, intensity: Intensity) -> Self {
         self.intensity = intensity;
         self
@@ -412,10 +413,7 @@ mod tests {
     #[test]
     fn a_name_with_a_category_in_front_is_looked_up_without_it() {
         let known = suggestion("generic/pod-delete");
-        assert!(
-            known.starts_with("pod-delete: the part in front"),
-            "{known}"
-        );
+        assert!(known.starts_with("pod-delete: the prefix is"), "{known}");
         assert_eq!(suggestion("generic/pod-kill"), "pod-delete");
     }
 }

@@ -1,12 +1,18 @@
-//! LitmusChaos: every kind of the group `litmuschaos.io`.
+//! Readers for every kind in the LitmusChaos API group, `litmuschaos.io`.
 //!
-//! An `engine` names faults by their `definition`, and each is a `shot`. The `hub` is a table that
-//! says how each fault chooses its victims and what it does to them. Their variables, `env`, decide
-//! the rest: whom they hit (`text` is what the operator writes down, `target` what the faults make
-//! of it, of `nodes` too), for how long, and with which `strength`, by each `number` as Go reads it; what reaches a
-//! `shell` has to be harmless there. `code` finds what runs besides the faults, a `schedule` starts
-//! an engine again and again, the `guard` judges definitions by the engines that name them, and a
-//! `partition` tells the NetworkPolicies that engines make. A `stray` runs faults without an engine.
+//! An `engine` lists experiments (`engine_experiment`), each of which refers to a
+//! `chaos_experiment`. `hub` is a table of how each fault selects its targets and what it does to
+//! them.
+//!
+//! Environment variables (`env`) determine the rest: the targets, the duration and the `intensity`.
+//! `target_string` is what the operator passes to a fault, and `target` and `nodes` are how faults
+//! interpret it. `number` parses numbers as Go does, and `shell_safety` validates values that reach
+//! a shell.
+//!
+//! `code` finds what runs in addition to the faults. `schedule` starts an engine repeatedly.
+//! `experiment_write` judges a ChaosExperiment by the engines that refer to it. `partition`
+//! recognizes the NetworkPolicies that engines create, and `standalone` finds faults that run
+//! without an engine.
 
 mod code;
 mod definition;
@@ -31,7 +37,7 @@ pub(super) use partition::{claims, owns};
 pub(super) use schedule::read as read_schedule;
 pub(super) use stray::{disowned, read as read_program};
 
-/// Whether the hub has a fault of this name.
+/// Whether the hub has a fault with this name.
 pub(super) fn is_fault(name: &str) -> bool {
     hub::HubFault::named(name).is_some()
 }

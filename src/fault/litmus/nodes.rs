@@ -1,4 +1,4 @@
-//! Which nodes a Litmus fault hits: named, labelled, hosting a target, or machines of a cloud.
+//! Node selection of Litmus faults: by name, by label, by hosted pod, or by cloud instance.
 
 use super::env::Knob;
 use super::hub::Machines;
@@ -11,7 +11,7 @@ use crate::selector_text;
 const NODES_PERCENT: Knob = Knob::share("NODES_AFFECTED_PERC", 0).ranged();
 
 impl Aimer<'_> {
-    /// The nodes to which victims are restricted.
+    /// Returns the nodes that `NODE_LABEL` restricts the targets to.
     pub(super) fn node_label(&self) -> Result<Option<NodeQuery>, Unreadable> {
         const NAME: &str = "NODE_LABEL";
         let text = self.env.text(NAME)?;
@@ -29,11 +29,12 @@ impl Aimer<'_> {
         }))
     }
 
-    /// Machines of a cloud, each a target of its own: one that is no node here is not known.
+    /// Returns a separate target for each cloud instance. An instance that is not a node of this
+    /// cluster counts as unknown.
     pub(super) fn machines(&self, by: &Machines) -> Result<Vec<Aim>, Unreadable> {
         let named = self.env.list(by.list)?;
         if named.is_empty() {
-            let what = format!("{} names no machine of the cloud", by.list);
+            let what = format!("{} lists no cloud instance", by.list);
             return Ok(vec![Aim::Unknown(what)]);
         }
         let target = |name: &String| {
@@ -46,7 +47,7 @@ impl Aimer<'_> {
         Ok(named.iter().map(target).collect())
     }
 
-    /// A percentage of the nodes.
+    /// Selects a percentage of the nodes.
     pub(super) fn many_nodes(&self) -> Result<Choice<NodeTarget>, Unreadable> {
         let names = self.env.list("TARGET_NODES")?;
         if !names.is_empty() {
@@ -56,7 +57,7 @@ impl Aimer<'_> {
         }
         let percent = self.env.number(NODES_PERCENT)?.most;
         if percent > 100 {
-            let accepted = "at most 100: above that, nodes are hit several times";
+            let accepted = "at most 100: with a higher value, nodes are hit more than once";
             self.env.refuse(NODES_PERCENT.name, accepted);
         }
         let label = self.node_label()?;
@@ -65,7 +66,7 @@ impl Aimer<'_> {
         Ok(Choice { target, count })
     }
 
-    /// One node.
+    /// Selects one node.
     pub(super) fn one_node(&self) -> Result<NodeTarget, Unreadable> {
         let name = self.env.text("TARGET_NODE")?;
         if !name.is_empty() {

@@ -1,10 +1,10 @@
-//! Numbers as Litmus reads them: Go's parser, whose errors nobody looks at.
+//! Number parsing as in Litmus, which uses Go's parser and ignores its errors.
 //!
-//! What is no number is read as 0, and what is too large as the largest there is. Some variables
-//! understand ranges: `20-40` is a random number between the two, and so is what merely looks like
-//! one, such as `-5`.
+//! An invalid number becomes 0, and one that overflows becomes the maximum value. Some variables
+//! accept ranges: `20-40` is a random number in that range. Anything that merely resembles a range,
+//! such as `-5`, is treated as one too.
 
-/// The numbers that a variable may stand for.
+/// The inclusive range of values that a variable may take.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Span {
     pub(super) least: u32,
@@ -12,7 +12,7 @@ pub(super) struct Span {
 }
 
 impl Span {
-    /// This number alone.
+    /// Creates a range of one value.
     pub(super) const fn only(number: u32) -> Self {
         Self {
             least: number,
@@ -21,17 +21,17 @@ impl Span {
     }
 }
 
-/// What Litmus makes of a text.
+/// Result of parsing a value as Litmus does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Reading {
     pub(super) span: Span,
-    /// Whether a person would have read the same.
+    /// Whether a person would read the value the same way.
     pub(super) plain: bool,
-    /// Whether the fault crashes over it, perhaps only to be started again.
+    /// Whether the value crashes the fault, which may then be restarted.
     pub(super) crashes: bool,
 }
 
-/// Reads a text that is not empty.
+/// Parses a non-empty value.
 pub(super) fn read(text: &str, ranged: bool) -> Reading {
     let bare = text.strip_prefix('+').unwrap_or(text);
     if let Some(number) = digits(bare) {
@@ -61,14 +61,14 @@ impl Reading {
         }
     }
 
-    /// A phrase for whoever wrote something else.
+    /// Describes how the value is parsed, for an author who meant something else.
     pub(super) fn told(self) -> String {
         let Span { least, most } = self.span;
         if self.crashes {
-            return "makes the fault crash, and be started again".to_owned();
+            return "makes the fault crash and restart".to_owned();
         }
         let most = match most {
-            u32::MAX => "the largest number there is".to_owned(),
+            u32::MAX => "the maximum integer".to_owned(),
             number => number.to_string(),
         };
         if least == self.span.most {
@@ -79,7 +79,7 @@ impl Reading {
     }
 }
 
-/// What a variable that understands ranges makes of a text that is none.
+/// Parses a value that is not a valid range, for a variable that accepts ranges.
 fn odd_range(text: &str) -> Reading {
     match text.split('-').collect::<Vec<_>>()[..] {
         [only] => Reading::odd(Span::only(whole(only))),
@@ -97,8 +97,8 @@ fn odd_range(text: &str) -> Reading {
     }
 }
 
-/// A whole number as Go parses it when errors are ignored. What is below zero counts as zero: no
-/// fault of Litmus tells the two apart.
+/// Parses an integer as Go does when errors are ignored. Negative values become zero, because no
+/// Litmus fault distinguishes the two.
 fn whole(text: &str) -> u32 {
     let bare = text.strip_prefix('+').unwrap_or(text);
     if bare.is_empty() || !bare.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -107,13 +107,13 @@ fn whole(text: &str) -> u32 {
     bare.parse().unwrap_or(u32::MAX)
 }
 
-/// A number of 1 to 9 digits, which no parser of Litmus misreads.
+/// Parses a number of 1 to 9 digits, which every Litmus parser reads correctly.
 pub(super) fn digits(text: &str) -> Option<u32> {
     let plain = (1..=9).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     plain.then(|| text.parse().ok()).flatten()
 }
 
-/// `20-40`, both ends included.
+/// Parses an inclusive range such as `20-40`.
 pub(super) fn range(text: &str) -> Option<(u32, u32)> {
     let (least, most) = text.split_once('-')?;
     let (least, most) = (digits(least)?, digits(most)?);
@@ -124,7 +124,8 @@ pub(super) fn range(text: &str) -> Option<(u32, u32)> {
 mod tests {
     use super::*;
 
-    /// Text, what a plain variable makes of it, and one that understands ranges. Spec 2.1.
+    /// The input, its value in a plain variable, and its value in a variable that accepts ranges.
+    /// Spec 2.1.
     type Row = (&'static str, (u32, u32), (u32, u32));
 
     const MISREAD: &[Row] = &[
@@ -188,6 +189,6 @@ mod tests {
         assert_eq!(read("50%", true).told(), "is read as 0");
         assert_eq!(read("-5", true).told(), "is read as any number from 0 to 5");
         let long = read("99999999999999999999", false).told();
-        assert_eq!(long, "is read as the largest number there is");
+        assert_eq!(long, "is read as the maximum integer");
     }
 }

@@ -1,5 +1,5 @@
-//! The NetworkPolicies with which engines cut pods off. What such an engine does has been judged,
-//! so that its own policy is no news; one that only looks like it is.
+//! Recognizes the NetworkPolicies that engines create to partition pods. The engine has already
+//! been judged, so its own policy needs no review. A policy that only imitates one does.
 
 use super::engine::{self, ENGINE};
 use crate::fault::writes::STOP_LABEL;
@@ -9,12 +9,12 @@ use crate::selector::LabelSelector;
 
 const PART_OF: (&str, &str) = ("app.kubernetes.io/part-of", "litmus");
 
-/// Whether a NetworkPolicy says that it is of Litmus.
+/// Whether a NetworkPolicy is labeled as part of Litmus.
 pub(in crate::fault) fn claims(policy: &Object) -> bool {
     policy.label(PART_OF.0) == Some(PART_OF.1)
 }
 
-/// Whether a NetworkPolicy is that of an engine which runs, and cuts off just these pods.
+/// Whether a NetworkPolicy belongs to a running engine that partitions exactly the pods it selects.
 pub(in crate::fault) fn owns(policy: &Object, surroundings: &Surroundings) -> bool {
     let label = policy.label(STOP_LABEL).unwrap_or_default();
     if label.is_empty() || !claims(policy) {
@@ -33,7 +33,7 @@ fn cuts(engine: &Object, policy: &Object, surroundings: &Surroundings) -> bool {
     !read.dormant && read.faults.iter().any(|fault| cuts_off(fault, policy))
 }
 
-/// Whether a fault cuts off the pods that the policy selects.
+/// Whether a fault partitions the pods that the policy selects.
 fn cuts_off(fault: &Fault, policy: &Object) -> bool {
     let Aim::Pods(target) = &fault.aim else {
         return false;

@@ -1,7 +1,7 @@
-//! ChaosSchedule: an engine again and again.
+//! Reader for ChaosSchedule, which runs an engine repeatedly.
 //!
-//! The controller knows no time zone but its own, which nobody can see here, and allows no second
-//! engine while one is active. Hours and days of work, and ranges of time, only leave runs out.
+//! The controller uses only its own time zone, which firebreak cannot see, and does not start an
+//! engine while another is active. Work hours, work days and time ranges only skip runs.
 
 use super::engine::{Found, engine};
 use crate::calendar::Dialect;
@@ -9,7 +9,7 @@ use crate::fault::rhythm::{self, Rhythm};
 use crate::fault::{Effect, Overlap, Reading, Recurrence, Surroundings, Unreadable};
 use crate::object::{Field, Object};
 
-/// States in which no engine is started. The controller does not know `stop`.
+/// States in which no engine is started. The controller does not recognize `stop`.
 const RESTING: &[&str] = &["halt", "complete"];
 
 /// Reads a ChaosSchedule.
@@ -41,7 +41,8 @@ pub(super) fn spec(
         let alone: Vec<Overlap> = found.faults.iter().map(|fault| fault.overlap).collect();
         rhythm.stack(&mut found.faults);
         for (fault, alone) in found.faults.iter_mut().zip(alone) {
-            // The first run starts when the schedule is written, and the first tick may be close behind its end.
+            // The first run starts when the schedule is created, and the first tick may follow soon
+            // after that run ends.
             if fault.effect >= Effect::Down {
                 fault.overlap = alone.times(rhythm.behind(fault.lifetime)).plus(alone);
             }
@@ -54,19 +55,19 @@ pub(super) fn spec(
     Ok(found)
 }
 
-/// Whether no engine is started in this state.
+/// Whether this state prevents engines from starting.
 fn rests(state: &Field<'_>, found: &mut Found) -> Result<bool, Unreadable> {
     match state.text()?.unwrap_or_default() {
         "" | "active" => Ok(false),
         "stop" => {
             found.note(
                 state.path(),
-                "the controller knows no stop and goes on; write halt",
+                "the controller does not recognize stop and keeps running; use halt",
             );
             Ok(false)
         }
         word if RESTING.contains(&word) => {
-            found.note(state.path(), "an engine that runs already goes on");
+            found.note(state.path(), "an engine that is already running continues");
             Ok(true)
         }
         _ => Err(state.unreadable("active, halt, stop or complete")),
@@ -85,13 +86,13 @@ fn recurrence(schedule: &Field<'_>, found: &mut Found) -> Result<Option<Recurren
     let text = cron(&properties)?;
     found.note(
         properties.path(),
-        "the first run starts at once when the hour and day permit",
+        "the first run starts immediately if the hour and day allow it",
     );
     let field = properties.path().to_owned();
     rhythm::recurrence(vec![text], field, None, Dialect::Standard).map(Some)
 }
 
-/// The cron that the controller makes. Minutes win over hours.
+/// Returns the cron expression that the controller generates. Minutes take precedence over hours.
 fn cron(properties: &Field<'_>) -> Result<String, Unreadable> {
     let minutes = properties.get("minute").get("everyNthMinute");
     if let Some(every) = minutes.integer()? {
@@ -115,7 +116,7 @@ fn within(every: i64, most: i64, field: &Field<'_>) -> Result<i64, Unreadable> {
     if (1..=most).contains(&every) {
         Ok(every)
     } else {
-        Err(field.unreadable(format!("a whole number from 1 to {most}")))
+        Err(field.unreadable(format!("an integer from 1 to {most}")))
     }
 }
 

@@ -1,4 +1,4 @@
-//! One experiment of an engine: what its fault does, to whom, and for how long.
+//! One experiment of a ChaosEngine: the effect, targets and duration of its fault.
 
 use std::time::Duration;
 
@@ -13,34 +13,35 @@ use crate::object::Field;
 
 const RAMP: Knob = Knob::new("RAMP_TIME", 0);
 
-/// What is said of an interval that has no lower end.
-const AT_RANDOM: &str = "with RANDOMNESS a single number is the longest wait, and the shortest is none; a range such as 60-90 has both ends";
+/// Note for a random interval without a lower bound.
+const AT_RANDOM: &str = "with RANDOMNESS, a single number is the maximum wait and the minimum is 0; use a range such as 60-90 to set both";
 
-/// How long an engine waits for targets and helpers before and after a fault, where it asks at all.
+/// Default number of seconds that an engine waits for targets and helper pods before and after a
+/// fault, if health checks are enabled.
 const STATUS_CHECK: i64 = 180;
 
-/// What all experiments of an engine share.
+/// Context shared by all experiments of an engine.
 pub(super) struct Scene<'a> {
-    /// Its spec.
+    /// Spec of the engine.
     pub(super) spec: Field<'a>,
     pub(super) namespace: &'a str,
-    /// The target text, and the field that holds it.
+    /// The target string and the path of the field it comes from.
     pub(super) target: (String, String),
     pub(super) surroundings: &'a Surroundings,
 }
 
-/// One experiment: the fault it is, and its variables.
+/// One experiment of an engine: its fault and its environment variables.
 pub(super) struct Shot {
     pub(super) env: Env,
     hub: &'static HubFault,
     field: String,
     order: Order,
-    /// Whether the fault may be of a version that does not ask for the kind of a target.
+    /// Whether the fault may be from before 3.0, which does not check the kind of a target.
     old: bool,
 }
 
 impl Shot {
-    /// Reads an experiment of an engine; `None` where it runs nothing that could be told.
+    /// Reads an experiment of an engine. Returns `None` if its fault cannot be identified.
     pub(super) fn of(
         item: &Field<'_>,
         scene: &Scene<'_>,
@@ -71,7 +72,7 @@ impl Shot {
         }))
     }
 
-    /// Adds what it does, and tells how long it takes; `None` where nothing ends it.
+    /// Adds the faults of the experiment and returns its duration, or `None` if it never ends.
     pub(super) fn fire(
         &self,
         scene: &Scene<'_>,
@@ -117,29 +118,31 @@ impl Shot {
         Ok(window.map(|window| window.saturating_add(around)))
     }
 
-    /// Two labels widen what most people think they narrow.
+    /// Adds a note that multiple labels widen the selection, although most users expect them to
+    /// narrow it.
     fn joined(&self, aimer: &Aimer<'_>, found: &mut Found) -> Result<(), Unreadable> {
         let by_label = [Select::Pods, Select::PodsPlain].contains(&self.hub.select);
         if by_label && self.env.list("TARGET_PODS")?.is_empty() && aimer.joins_labels() {
-            let message = "a pod with any one of these labels is in reach, not only those with all";
+            let message = "pods that match any one of these labels are selected, not only pods that match all of them";
             found.note(aimer.field.clone(), message);
         }
         Ok(())
     }
 
-    /// Helpers run where this variable says. Whoever stops the engine looks for them in its own namespace alone.
+    /// Rejects a `CHAOS_NAMESPACE` that would run helper pods in another namespace. Stopping the
+    /// engine only looks for them in the engine's namespace.
     fn kept_near(&self, action: Action, scene: &Scene<'_>) -> Result<(), Unreadable> {
         const NAME: &str = "CHAOS_NAMESPACE";
         let home = self.env.text(NAME)?;
         let is_near = [home, scene.namespace].contains(&"") || home == scene.namespace;
         if !is_near && !is_done_at_once(action) {
-            let accepted = "no such variable: its helpers would run there, and go on when the engine is stopped; selectors and appinfo say where targets are";
+            let accepted = "no such variable: helper pods would run in that namespace and continue after the engine is stopped; set the target namespace in selectors or appinfo";
             self.env.refuse(NAME, accepted);
         }
         Ok(())
     }
 
-    /// How long the engine waits before and after.
+    /// Returns the total time that the engine waits before and after the fault.
     fn around(&self, scene: &Scene<'_>) -> Result<Duration, Unreadable> {
         let ramp = u64::from(self.env.number(RAMP)?.most);
         let check = if self.checks(scene)? {
@@ -154,8 +157,8 @@ impl Shot {
         ))
     }
 
-    /// Whether the engine waits for its targets to be healthy. The published definitions do not ask
-    /// for it, and variables count over the engine's word.
+    /// Whether the engine waits for its targets to be healthy. The published ChaosExperiments do
+    /// not enable this, and the environment variable overrides the engine's field.
     fn checks(&self, scene: &Scene<'_>) -> Result<bool, Unreadable> {
         const NAME: &str = "DEFAULT_HEALTH_CHECK";
         if self.env.may_be_published(NAME) {
@@ -188,20 +191,21 @@ impl Shot {
     fn duration(&self) -> Result<Duration, Unreadable> {
         let seconds = self.env.number(self.hub.duration)?.most;
         if seconds == 0 {
-            let accepted = "1 or more whole seconds without a unit: this is read as no time at all, after which some faults never end";
+            let accepted = "an integer number of seconds, at least 1 and without a unit: this value is read as 0, which makes some faults run forever";
             return Err(self.env.unreadable(self.hub.duration.name, accepted));
         }
         Ok(Duration::from_secs(u64::from(seconds)))
     }
 
-    /// What is hit and how badly, and how many victims take turns; `None` where only the cluster can
-    /// tell.
+    /// Returns the targets with their effects, and the number of targets. The number is `None` if
+    /// it depends on the cluster state.
     fn aims(&self, aimer: &Aimer<'_>, effect: Effect) -> Result<Aims, Unreadable> {
         let one = |aim: Aim| (vec![(aim, effect)], Some(1));
         Ok(match self.hub.select {
             Select::Pods | Select::PodsPlain => {
                 let mut choice = aimer.pods(self.hub.select == Select::PodsPlain)?;
-                // In turn, one is over before the next begins, unless a victim stays down.
+                // In serial order, each target recovers before the next is hit, unless targets stay
+                // down.
                 let recovers = effect < Effect::Down && !self.hub.redraws;
                 if self.order == Order::InTurn && recovers {
                     choice.target.mode = Mode::One;
@@ -225,21 +229,22 @@ impl Shot {
         })
     }
 
-    /// Whoever is hit in turn is hit for the whole duration each.
+    /// Returns the total lifetime. In serial order, each target is hit for the full duration.
     fn lifetime(&self, each: Duration, count: Option<u32>, found: &mut Found) -> Lifetime {
         let together = self.order == Order::Together || self.hub.redraws;
         let turns = if together { Some(1) } else { count };
         let Some(turns) = turns else {
             found.note(
                 self.env.path("SEQUENCE"),
-                "one after the other, each for the whole duration, and nobody can say how many; name them in TARGET_PODS, or use parallel",
+                "an unknown number of targets is hit serially, each for the full duration; list them in TARGET_PODS, or use parallel",
             );
             return Lifetime::Forever;
         };
         Lifetime::For(each.saturating_mul(turns.max(1)))
     }
 
-    /// A fault that chooses anew in each round may take another before the last is back.
+    /// Returns how many rounds may overlap. A fault that selects new targets in each round may hit
+    /// one before the previous one has recovered.
     fn overlap(&self, duration: Duration) -> Result<Overlap, Unreadable> {
         let interval = Knob::new("CHAOS_INTERVAL", 5).program(10);
         if !self.hub.redraws {
@@ -259,10 +264,11 @@ impl Shot {
     }
 }
 
-/// What is hit, each with what it suffers, and how many of them take turns.
+/// The targets with their effects, and the number of targets to hit in sequence.
 type Aims = (Vec<(Aim, Effect)>, Option<u32>);
 
-/// The fault that an experiment runs; `None` where its definition does not tell, or is not there.
+/// Returns the fault that an experiment runs, or `None` if its ChaosExperiment is missing or does
+/// not identify one.
 fn fault_of(
     name: &Field<'_>,
     defined: &Defined<'_>,
@@ -279,7 +285,7 @@ fn fault_of(
         }
         Defined::Missing => {
             let refusal = name.unreadable(
-                "the name of a ChaosExperiment of this namespace: this one is not there, and what is created under its name before the engine runs is not judged; install it first",
+                "the name of an existing ChaosExperiment in this namespace: install it first, because one that is created before the engine runs would not be evaluated",
             );
             found.refusals.push(refusal);
             return Ok(published);
@@ -288,20 +294,20 @@ fn fault_of(
     if definition.faults()?.is_none() {
         found.arbitrary(
             &definition.image(),
-            "an image that holds no faults of Litmus",
+            "an image that is not a Litmus fault image",
         );
     }
     match definition.program()? {
         Program::Fault(program) => {
             let fault = HubFault::run_as(program);
             if fault.is_none() {
-                let accepted = "-name and a fault of the Litmus hub, such as pod-delete";
+                let accepted = "-name followed by a Litmus hub fault, such as pod-delete";
                 found.refusals.push(definition.args().unreadable(accepted));
             }
             Ok(fault)
         }
         Program::Commands => {
-            found.arbitrary(&definition.args(), "a command of the author's choice");
+            found.arbitrary(&definition.args(), "a custom command");
             Ok(published)
         }
     }
@@ -315,14 +321,14 @@ fn order(env: &Env, hub: &HubFault) -> Result<Order, Unreadable> {
         "serial" => Ok(Order::InTurn),
         "random" => Ok(Order::Either),
         "" if hub.order == Order::Refused => Err(env.unreadable(NAME, accepted)),
-        // The published definitions say parallel, whatever the program would do by itself.
+        // The published ChaosExperiments specify parallel, regardless of the binary's default.
         "" if hub.order != Order::Together && env.may_be_published(NAME) => Ok(Order::Either),
         "" => Ok(hub.order),
         _ => Err(env.unreadable(NAME, accepted)),
     }
 }
 
-/// Whether an action leaves nothing for a helper to take back.
+/// Whether an action leaves nothing for a helper pod to revert.
 pub(super) fn is_done_at_once(action: Action) -> bool {
     [Action::PodKill, Action::Scale].contains(&action)
 }

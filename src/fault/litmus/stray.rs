@@ -1,4 +1,4 @@
-//! The programs of Litmus, run without an engine: faults of which nothing says whom they hit.
+//! Litmus fault images that run without a ChaosEngine, so that their targets are unknown.
 
 use super::engine::ENGINE;
 use super::values::fault_image;
@@ -9,17 +9,18 @@ use crate::object::{Object, ObjectRef};
 use crate::request::User;
 
 const UNTOLD: &str =
-    "it runs faults of Litmus without a ChaosEngine, so that nobody can tell whom they hit";
+    "the container runs Litmus faults without a ChaosEngine (the targets are unknown)";
 
-/// Reads what runs in the pods of a workload.
+/// Reads the containers of a workload that run a Litmus fault image.
 pub(in crate::fault) fn read(object: &Object, around: &Surroundings) -> Reading {
     let faults = untold(object, UNTOLD, |it| fault_image(image(it)))?;
     let strays = !faults.is_empty() && !is_of_engine(object, around);
     Ok(strays.then(|| experiment(object, Tool::Litmus, faults)))
 }
 
-/// Whether an engine made it, which was judged. Those of a schedule bear the label of that, and hand it on. Where no
-/// engine is in view, the label is believed.
+/// Whether the object was created by an engine, which has already been judged. Engines of a
+/// schedule carry the schedule's label and pass it on. If ChaosEngines are not available, the label
+/// is trusted.
 fn is_of_engine(object: &Object, around: &Surroundings) -> bool {
     let Some(label) = object.label(STOP_LABEL).filter(|it| !it.is_empty()) else {
         return false;
@@ -27,13 +28,13 @@ fn is_of_engine(object: &Object, around: &Surroundings) -> bool {
     !around.knows(ENGINE) || around.all(ENGINE).any(|engine| makes(engine, label))
 }
 
-/// Whether an engine gives this label to what it makes.
+/// Whether an engine sets this label value on the objects it creates.
 fn makes(engine: &Object, label: &str) -> bool {
     engine.uid() == Some(label) || engine.label(STOP_LABEL) == Some(label)
 }
 
-/// The object without the label by which it says that an engine made it, where `user` is not the account by which that
-/// engine writes. Anybody may write down its uid.
+/// Returns the object without its engine label, unless `user` is that engine's ServiceAccount. Any
+/// user could copy the engine's UID into the label.
 pub(in crate::fault) fn disowned(
     object: &Object,
     user: &str,
@@ -51,7 +52,7 @@ pub(crate) fn is_account_of_engine(user: &User, engine: &ObjectRef, around: &Sur
     engine.kind == ENGINE.1 && found.is_some_and(|it| account(it) == user.name)
 }
 
-/// The account of all that an engine starts.
+/// Returns the username of the ServiceAccount that the engine's pods run as.
 fn account(engine: &Object) -> String {
     let name = engine.spec().get("chaosServiceAccount").text();
     let name = name.ok().flatten().filter(|it| !it.is_empty());

@@ -1,4 +1,5 @@
-//! How strong a Litmus fault is, and from which strength on it does worse than its default effect.
+//! Intensity of Litmus faults, and the thresholds above which a fault is worse than its default
+//! effect.
 
 use std::time::Duration;
 
@@ -7,19 +8,19 @@ use crate::fault::bandwidth::cuts_off;
 use crate::fault::experiment::{EVICTING, EXTREME_DELAY, EXTREME_LOSS, cpu_load};
 use crate::fault::{Action, Effect, Intensity, Unreadable};
 
-/// What a fault does to a victim.
+/// The impact of a fault on a target.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Blow {
     pub(super) action: Action,
     pub(super) effect: Effect,
     pub(super) intensity: Intensity,
-    /// What else befalls the same victims.
+    /// A second action that affects the same targets.
     pub(super) also: Option<Action>,
-    /// Whether nothing takes it back.
+    /// Whether the fault is never reverted.
     pub(super) stays: bool,
 }
 
-/// No strength that could be told.
+/// An intensity with no known values.
 pub(super) const UNTOLD: Intensity = Intensity {
     cpu_percent: None,
     memory_percent: None,
@@ -30,42 +31,42 @@ pub(super) const UNTOLD: Intensity = Intensity {
     grace: None,
 };
 
-/// The whole processor.
+/// Full CPU load.
 pub(super) const FULL_CPU: Intensity = Intensity {
     cpu_percent: Some(100),
     ..UNTOLD
 };
 
-/// The whole disk.
+/// A completely filled disk.
 pub(super) const FULL_DISK: Intensity = Intensity {
     disk_fill_percent: Some(100),
     ..UNTOLD
 };
 
-/// Sets the strength that the variables ask for.
+/// Updates an impact from the environment variables.
 pub(super) type Set = fn(&Env, &mut Blow) -> Result<(), Unreadable>;
 
-/// Filling takes at least this percentage, whatever the variables say.
+/// Minimum fill percentage, regardless of the variables.
 const LEAST_FILL: u32 = 10;
 
-/// The variable by which storage is filled where no limit bounds it.
+/// Variable that sets how much storage to fill if the container has no limit.
 const AMOUNT: &str = "EPHEMERAL_STORAGE_MEBIBYTES";
-const FILLS_NODE: &str = "where the container has no limit on ephemeral storage, this fills the disk of its node, which then evicts others too";
+const FILLS_NODE: &str = "if the container has no ephemeral storage limit, this fills the node's disk, and the node evicts other pods too";
 
-/// Memory pressure on a node is at least this percentage, whatever the variables say.
+/// Minimum percentage of memory pressure on a node, regardless of the variables.
 const LEAST_NODE_MEMORY: u32 = 30;
 
-/// Deletion of pods.
+/// Reads the intensity of a pod deletion.
 pub(super) fn deletion(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     forced(env, blow, false)
 }
 
-/// Deletion of a broker, which its program forces unless it is told not to.
+/// Reads the intensity of a broker deletion, which the binary forces by default.
 pub(super) fn broker_deletion(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     forced(env, blow, true)
 }
 
-/// A pod that is deleted by force has no time to stop. The published definitions ask for that.
+/// Sets a zero grace period if the deletion is forced, as it is in the published ChaosExperiments.
 fn forced(env: &Env, blow: &mut Blow, default: bool) -> Result<(), Unreadable> {
     const NAME: &str = "FORCE";
     if env.may_be_published(NAME) || env.is_on(NAME, default)? {
@@ -74,34 +75,37 @@ fn forced(env: &Env, blow: &mut Blow, default: bool) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Load on the processor of a pod. No number of cores is all of its node, of which it may use one.
+/// Reads the CPU load on a pod. Zero cores means all cores of the node, while the pod may be
+/// limited to one.
 pub(super) fn pod_cpu(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let cores = env.number(Knob::new("CPU_CORES", 1).program(0).ranged())?;
     let all = cores.least == 0;
     cpu(env, blow, if all { u32::MAX } else { cores.most })
 }
 
-/// Load on the processor of a node. No number of cores is all of them, which take their load of it together.
+/// Reads the CPU load on a node. Zero cores means all of them, so the load applies to the node as a
+/// whole.
 pub(super) fn node_cpu(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let cores = env.number(Knob::new("NODE_CPU_CORE", 0).ranged())?;
     cpu(env, blow, cores.most.max(1))
 }
 
-/// Load by so many workers, each of which has this much of a core.
+/// Sets the CPU load of `workers` workers, each of which uses `CPU_LOAD` percent of a core.
 fn cpu(env: &Env, blow: &mut Blow, workers: u32) -> Result<(), Unreadable> {
     let load = env.number(Knob::new("CPU_LOAD", 100).ranged())?;
     blow.intensity.cpu_percent = Some(cpu_load(workers, load.most));
     Ok(())
 }
 
-/// Memory of a pod taken: megabytes, of which its limit is not in view.
+/// Validates the variables for pod memory stress. They are in megabytes and the pod's limit is
+/// unknown, so no percentage is set.
 pub(super) fn pod_memory(env: &Env, _: &mut Blow) -> Result<(), Unreadable> {
     env.number(Knob::new("MEMORY_CONSUMPTION", 500).ranged())?;
     env.number(Knob::new("NUMBER_OF_WORKERS", 1).program(4).ranged())?;
     Ok(())
 }
 
-/// The command that restarts a node may switch it off.
+/// Reads the reboot command, which may power the node off instead.
 pub(super) fn reboot(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     if env.text("REBOOT_COMMAND")?.contains("poweroff") {
         blow.action = Action::NodeStop;
@@ -110,12 +114,12 @@ pub(super) fn reboot(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Packets lost.
+/// Reads the packet loss.
 pub(super) fn loss(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     lossy(env, blow, "NETWORK_PACKET_LOSS_PERCENTAGE")
 }
 
-/// Packets corrupted.
+/// Reads the packet corruption.
 pub(super) fn corruption(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     lossy(env, blow, "NETWORK_PACKET_CORRUPTION_PERCENTAGE")
 }
@@ -131,7 +135,7 @@ fn lossy(env: &Env, blow: &mut Blow, name: &'static str) -> Result<(), Unreadabl
     Ok(())
 }
 
-/// Delay of each packet.
+/// Reads the delay per packet.
 pub(super) fn latency(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let latency = env.number(Knob::new("NETWORK_LATENCY", 2000))?.most;
     let jitter = env.number(Knob::new("JITTER", 0))?.most;
@@ -143,17 +147,17 @@ pub(super) fn latency(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Delay of each call.
+/// Reads the delay per request.
 pub(super) fn http_latency(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let latency = env.number(Knob::new("LATENCY", 2000).program(6000))?.most;
     blow.intensity.latency = Some(Duration::from_millis(u64::from(latency)));
     Ok(())
 }
 
-/// Bandwidth that is left.
+/// Reads the bandwidth limit.
 pub(super) fn bandwidth(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     const NAME: &str = "NETWORK_BANDWIDTH";
-    const ACCEPTED: &str = "a number and one of bit, kbit, mbit, gbit, bps, kbps";
+    const ACCEPTED: &str = "a number followed by bit, kbit, mbit, gbit, bps or kbps";
     let rate = env.text(NAME)?;
     if rate.is_empty() {
         return Ok(());
@@ -164,9 +168,9 @@ pub(super) fn bandwidth(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Ephemeral storage filled. An amount instead of a percentage may be all there is: it counts where
-/// the container has no limit, so that the disk of the node fills. A pod that fills all it may is
-/// evicted, and its remains are deleted.
+/// Reads the ephemeral storage fill. An absolute amount may be all of the storage: it applies if
+/// the container has no limit, and then fills the node's disk. A pod that reaches its limit is
+/// evicted, and the evicted pod is deleted.
 pub(super) fn disk_fill(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let percent = env.number(Knob::new("FILL_PERCENTAGE", 80).ranged())?.most;
     let amount = !env.text(AMOUNT)?.is_empty();
@@ -180,8 +184,8 @@ pub(super) fn disk_fill(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Disks loaded from inside a pod. With a mount path, the files are written into that volume, else to the disk of the
-/// node.
+/// Reads the I/O stress in a pod. With a mount path, files are written to that volume, otherwise to
+/// the node's disk.
 pub(super) fn pod_io(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     file_system(env, blow)?;
     if !env.text("VOLUME_MOUNT_PATH")?.is_empty() {
@@ -194,12 +198,13 @@ pub(super) fn pod_io(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// The disk of a node filled and loaded.
+/// Reads the I/O stress and disk fill on a node.
 pub(super) fn node_io(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     file_system(env, blow)
 }
 
-/// Which of percentage and amount counts depends on details of the versions; the larger is taken.
+/// Reads the file system utilization. Whether the percentage or the amount applies depends on the
+/// version, so the larger is used.
 fn file_system(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let knob = Knob::new("FILESYSTEM_UTILIZATION_PERCENTAGE", LEAST_FILL).ranged();
     let percent = env.number(knob)?.most.max(LEAST_FILL);
@@ -209,7 +214,7 @@ fn file_system(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Memory of a node taken.
+/// Reads the memory stress on a node.
 pub(super) fn node_memory(env: &Env, blow: &mut Blow) -> Result<(), Unreadable> {
     let knob = Knob::new("MEMORY_CONSUMPTION_PERCENTAGE", LEAST_NODE_MEMORY).ranged();
     let percent = env.number(knob)?.most.max(LEAST_NODE_MEMORY);
@@ -235,7 +240,8 @@ mod tests {
         stays: false,
     };
 
-    /// How strong a fault is with these variables, over a definition that sets none if one is in view.
+    /// Returns the intensity for these variables. If `available` is true, they are layered over a
+    /// ChaosExperiment that sets none.
     fn intensity(read: Set, own: &Value, in_view: bool) -> Intensity {
         let (experiment, none) = (json!({"spec": {"components": {"env": own}}}), json!([]));
         let definition = Field::at("definition", &none);
@@ -246,7 +252,7 @@ mod tests {
         blow.intensity
     }
 
-    /// The time to stop that it gives.
+    /// Returns the grace period for these variables.
     fn grace(read: Set, own: &Value, in_view: bool) -> Option<Duration> {
         intensity(read, own, in_view).grace
     }
@@ -261,7 +267,7 @@ mod tests {
             assert_eq!(grace(read, &force("false"), false), None);
             assert_eq!(grace(read, &json!([]), false), at_once);
         }
-        // What neither sets is the program's matter.
+        // If neither sets the variable, the binary's default applies.
         assert_eq!(grace(deletion, &json!([]), true), None);
         assert_eq!(grace(broker_deletion, &json!([]), true), at_once);
     }

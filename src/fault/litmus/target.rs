@@ -1,7 +1,8 @@
-//! What a Litmus fault hits: the ways in which faults choose from the target text.
+//! Resolves the targets of a Litmus fault from the target string.
 //!
-//! Labels of one target are a union, each element a selector of its own: `app=pg,!role` means
-//! `app=pg` *or* no role, and a trailing comma means everything of that owner kind.
+//! The labels of one target form a union, in which each element is a separate selector:
+//! `app=pg,!role` means `app=pg` *or* no role, and a trailing comma selects everything of that
+//! owner kind.
 
 use super::env::{Env, Knob};
 
@@ -19,26 +20,26 @@ const PODS_PERCENT_PLAIN: Knob = Knob::share("PODS_AFFECTED_PERC", 0);
 const WORKLOADS_PERCENT: Knob = Knob::share("APP_AFFECT_PERC", 100);
 const REPLICAS: Knob = Knob::new("REPLICA_COUNT", 5).program(0);
 
-/// Where a fault looks for its victims.
+/// Resolves the targets of one experiment.
 pub(super) struct Aimer<'a> {
     pub(super) env: &'a Env,
     pub(super) entries: Vec<Entry>,
-    /// Where pods are that are named without a target.
+    /// Namespace of pods that are named without a target.
     namespace: String,
-    /// The field that holds the target.
+    /// Path of the field that holds the target.
     pub(super) field: String,
-    /// Whether the fault may be of a version that asks no target for its kind.
+    /// Whether the fault may be from before 3.0, which does not check the kind of a target.
     old: bool,
 }
 
-/// A choice of victims, and how many there may be, where that can be told without looking.
+/// A target and the maximum number of hits, if that is known without the cluster state.
 pub(super) struct Choice<T> {
     pub(super) target: T,
     pub(super) count: Option<u32>,
 }
 
 impl<'a> Aimer<'a> {
-    /// Reads the targets of an experiment: those of its engine, unless its variables replace them.
+    /// Reads the targets of an experiment: those of the engine, unless `TARGETS` overrides them.
     pub(super) fn new(
         env: &'a Env,
         engine: &(String, String),
@@ -48,7 +49,7 @@ impl<'a> Aimer<'a> {
         let (text, field) = if env.sets("TARGETS") {
             if old {
                 let accepted =
-                    "no such variable: faults from before 3.0, as these may be, do not know it";
+                    "no such variable: the image may be older than 3.0, which does not support it";
                 return Err(env.unreadable("TARGETS", accepted));
             }
             (env.text("TARGETS")?.to_owned(), env.path("TARGETS"))
@@ -68,7 +69,7 @@ impl<'a> Aimer<'a> {
         })
     }
 
-    /// Whether a target has several labels, of which each selects by itself.
+    /// Whether a target has several labels, each of which selects independently.
     pub(super) fn joins_labels(&self) -> bool {
         let several = |entry: &Entry| match &entry.members {
             Members::Labels(elements) => elements.len() > 1,
@@ -77,7 +78,7 @@ impl<'a> Aimer<'a> {
         self.entries.iter().any(several)
     }
 
-    /// The selection that most pod faults share; `plain` is the older form of it.
+    /// Returns the selection that most pod faults use. `plain` selects its older form.
     pub(super) fn pods(&self, plain: bool) -> Result<Choice<Target>, Unreadable> {
         let named = self.env.list("TARGET_PODS")?;
         if !named.is_empty() {
@@ -94,7 +95,7 @@ impl<'a> Aimer<'a> {
         for query in &mut queries {
             query.nodes.clone_from(&node_label);
         }
-        // Named pods are all hit, unless a node label is given too.
+        // All named pods are hit, unless a node label is also set.
         let explicit = self.entries.iter().any(|entry| entry.kind == POD_KIND);
         let all = explicit && node_label.is_none();
         let mut target = self.target(queries, self.env.path(PODS_PERCENT.name));
@@ -108,7 +109,8 @@ impl<'a> Aimer<'a> {
         })
     }
 
-    /// Exactly these pods, all of them, in the namespace of the first target. Nothing else counts.
+    /// Selects all of the named pods, in the namespace of the first target. Other settings are
+    /// ignored.
     fn named(&self, names: Vec<String>) -> Choice<Target> {
         let first = self.entries.first();
         let namespace = first.map_or(&self.namespace, |entry| &entry.namespace);
@@ -139,7 +141,7 @@ impl<'a> Aimer<'a> {
         }
     }
 
-    /// How many pods are named, where nothing but pods is.
+    /// Returns the number of named pods, if all targets are named pods.
     fn named_only(&self) -> Option<u32> {
         let count = |entry: &Entry| match &entry.members {
             Members::Names(names) if entry.kind == POD_KIND => Some(names.len()),
@@ -215,12 +217,12 @@ impl<'a> Aimer<'a> {
 
     pub(super) fn labels(&self, element: &str) -> Result<LabelSelector, Unreadable> {
         selector_text::parse(element).map_err(|error| {
-            let accepted = format!("a list of key=value, each a selector of its own ({error})");
+            let accepted = format!("a list of key=value items, each a separate selector ({error})");
             Unreadable::new(self.field.clone(), format!("\"{element}\""), accepted)
         })
     }
 
-    /// The first target, which has to be given by labels: names crash the fault.
+    /// Returns the first target and its first label. A target given by names crashes the fault.
     pub(super) fn first_label(&self) -> Result<(&Entry, &str), Unreadable> {
         let entry = self.entries.first().ok_or_else(|| self.no_target())?;
         match &entry.members {
@@ -231,12 +233,13 @@ impl<'a> Aimer<'a> {
             Members::Names(_) => Err(Unreadable::new(
                 self.field.clone(),
                 "a target without a label",
-                "a label: this fault crashes over names, and over a namespace alone",
+                "a label: this fault crashes if it is given names or only a namespace",
             )),
         }
     }
 
-    /// Every pod with the first label, whoever owns it. Nothing else counts.
+    /// Selects every pod that matches the first label, regardless of its owner. Other settings are
+    /// ignored.
     pub(super) fn partition(&self) -> Result<Target, Unreadable> {
         let (entry, element) = self.first_label()?;
         if entry.namespace.is_empty() {
@@ -256,8 +259,9 @@ impl<'a> Aimer<'a> {
         Ok(self.target(vec![query], self.field.clone()))
     }
 
-    /// The pods that go when workloads are scaled down, and those that new ones join when they are
-    /// scaled up. The label is one of the workload's own, and the first workloads are taken.
+    /// Selects the pods that are removed when workloads scale down, and those that new pods join
+    /// when they scale up. The label is matched against the workload itself, and the first matching
+    /// workloads are chosen.
     pub(super) fn workloads(&self) -> Result<Vec<(Aim, Effect)>, Unreadable> {
         let (entry, element) = self.first_label()?;
         if !["deployment", "statefulset"].contains(&entry.kind.as_str()) {
@@ -293,7 +297,7 @@ impl<'a> Aimer<'a> {
         Ok(aims)
     }
 
-    /// The pods of a Kafka cluster, as its own variables name them, and of the target.
+    /// Selects the Kafka pods named by the `KAFKA_*` variables, plus the engine's targets.
     pub(super) fn broker(&self) -> Result<Target, Unreadable> {
         let mut queries = match &self.entries[..] {
             [] => Vec::new(),
@@ -323,12 +327,13 @@ impl<'a> Aimer<'a> {
     }
 }
 
-/// How many are hit at this percentage, where the size of the list does not matter.
+/// Returns the number of targets hit at this percentage, if it does not depend on the size of the
+/// list.
 pub(super) fn few(percent: u32) -> Option<u32> {
     (percent == 0).then_some(1)
 }
 
-/// Every pod of the namespace but those of Litmus itself.
+/// Selects every pod in the namespace except Litmus's own.
 fn everything(entry: &Entry) -> PodQuery {
     let chaos = Requirement {
         key: STOP_LABEL.to_owned(),

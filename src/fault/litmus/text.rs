@@ -1,15 +1,15 @@
-//! The target text that Litmus' operator builds from an engine, and that its faults take apart:
+//! The target string that the Litmus operator builds from an engine and that faults parse:
 //! `kind:namespace:[names or labels]`, joined by semicolons.
 
 use crate::fault::Unreadable;
 use crate::object::Field;
 
-/// The kind that stands for any pod of the namespace.
+/// Placeholder kind that matches any pod in the namespace.
 pub(super) const ANY_KIND: &str = "KIND";
-/// The kind of pods that are named themselves.
+/// Kind of a target that names pods directly.
 pub(super) const POD_KIND: &str = "pod";
 
-/// One part of the target text, `kind:namespace:[names or labels]`.
+/// One entry of the target string, `kind:namespace:[names or labels]`.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Entry {
     pub(super) kind: String,
@@ -23,7 +23,8 @@ pub(super) enum Members {
     Labels(Vec<String>),
 }
 
-/// The target text that the operator builds from an engine, and the field it comes from.
+/// Returns the target string that the operator builds from an engine, and the path of the field it
+/// comes from.
 pub(super) fn target_text(
     spec: &Field<'_>,
     namespace: &str,
@@ -80,14 +81,15 @@ fn named_pods(entry: &Field<'_>) -> Result<String, Unreadable> {
     ))
 }
 
-/// Takes a target text apart as the faults do. A text with more or fewer parts crashes them.
+/// Parses a target string as the faults do. An entry with too many or too few parts crashes them.
 pub(super) fn entries(text: &str, field: &str) -> Result<Vec<Entry>, Unreadable> {
     if text.trim().is_empty() {
         return Ok(Vec::new());
     }
     let entry = |part: &str| {
         let parts = part.trim().split(':').collect::<Vec<_>>();
-        // The fourth says how labels are combined. Most versions do not look, and take the union.
+        // A fourth part specifies how labels are combined. Most versions ignore it and use the
+        // union.
         let ([kind, namespace, members] | [kind, namespace, members, "union" | "intersection"]) =
             parts[..]
         else {

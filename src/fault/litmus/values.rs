@@ -1,16 +1,16 @@
-//! Values that Litmus pastes into `bash -c` inside privileged helpers, and what is safe there.
+//! Validation of the values that Litmus interpolates into `bash -c` in privileged helper pods.
 
 use serde_json::Value;
 
 use super::number::{digits, range};
 
-/// What a variable may hold. Nothing at all is always accepted.
+/// The accepted syntax of a variable. An empty value is always accepted.
 pub(super) struct Grammar {
     pub(super) accepts: fn(&str) -> bool,
     pub(super) accepted: &'static str,
 }
 
-/// The grammar of a variable, for those that reach a shell or name an image.
+/// Returns the grammar of a variable that reaches a shell or names an image.
 pub(super) fn grammar(name: &str) -> Option<&'static Grammar> {
     let row = GRAMMARS.iter().find(|(_, names)| names.contains(&name));
     row.map(|(grammar, _)| *grammar)
@@ -21,7 +21,7 @@ pub(super) fn is_number(name: &str) -> bool {
     NUMBERS.contains(&name)
 }
 
-/// Whether a shell makes nothing of a text but words.
+/// Whether a shell treats the value as plain words only.
 pub(super) fn is_harmless(text: &str) -> bool {
     made_of(text, " ._+%-")
 }
@@ -112,7 +112,7 @@ const NUMBERS: &[&str] = &[
     "RESET_TIMEOUT",
 ];
 
-/// Commands that the published ChaosExperiments and the programs bring along.
+/// Commands used by the published ChaosExperiments and the Litmus binaries.
 const COMMANDS: &[&str] = &[
     "md5sum /dev/zero",
     "killall fio",
@@ -122,7 +122,7 @@ const COMMANDS: &[&str] = &[
     "kill $(find /proc -name exe -lname '*/dd' 2>&1 | grep -v 'Permission denied' | awk -F/ '{print $(NF-1)}' | head -n 1)",
 ];
 
-/// Images that Litmus itself brings along, without their tags.
+/// Images that Litmus itself uses, without tags.
 const IMAGES: &[&str] = &[
     "alexeiled/stress-ng",
     "gaiadocker/iproute2",
@@ -140,7 +140,7 @@ const NUMBER: Grammar = Grammar {
         let text = text.strip_prefix('+').unwrap_or(text);
         digits(text).is_some() || range(text).is_some()
     },
-    accepted: "a whole number of up to 9 digits without a unit, or a range such as 20-40",
+    accepted: "an integer of up to 9 digits without a unit, or a range such as 20-40",
 };
 
 const INTERFACE: Grammar = Grammar {
@@ -150,7 +150,7 @@ const INTERFACE: Grammar = Grammar {
 
 const ADDRESSES: Grammar = Grammar {
     accepts: |text| each(text, |item| made_of(item, ".:/!")),
-    accepted: "a list of IP addresses and blocks such as 10.0.0.0/8",
+    accepted: "a list of IP addresses or CIDR ranges such as 10.0.0.0/8",
 };
 
 const HOSTS: Grammar = Grammar {
@@ -188,37 +188,37 @@ const MAP: Grammar = Grammar {
         }),
         _ => false,
     },
-    accepted: "a map of plain words, such as {\"name\":\"other\"}",
+    accepted: "a JSON object of plain strings, such as {\"name\":\"other\"}",
 };
 
-/// With a blank in it, the value would bring along options, or another machine to act on.
+/// A single word. A space would let the value add options, or another host to act on.
 const WORD: Grammar = Grammar {
     accepts: |text| !text.starts_with('-') && made_of(text, "._-/,:="),
-    accepted: "one word of letters, digits and . _ - / , : = only: the value is put into a shell command",
+    accepted: "a single word of letters, digits and . _ - / , : = only: the value is used in a shell command",
 };
 
 const WORDS: Grammar = Grammar {
     accepts: |text| made_of(text, "._-/,:= "),
-    accepted: "letters, digits and . _ - / , : = only: the value is put into a shell command",
+    accepted: "letters, digits and . _ - / , : = only: the value is used in a shell command",
 };
 
 const COMMAND: Grammar = Grammar {
     accepts: |text| COMMANDS.contains(&text),
-    accepted: "no command of your own: it would run in the target, or on the node",
+    accepted: "no custom command: it would run in the target or on the node",
 };
 
 const IMAGE: Grammar = Grammar {
     accepts: |text| own_image(text) || text == SERVICE_IMAGE,
-    accepted: "an image that Litmus brings along, or none",
+    accepted: "an image that is part of Litmus, or none",
 };
 
-/// The image from which the published faults stop services of a node.
+/// Image that the published faults use to stop services on a node.
 const SERVICE_IMAGE: &str = "ubuntu:16.04";
 
-/// The names of the images that hold the faults, whichever registry they are mirrored in.
+/// Names of the images that contain the faults, in any registry or mirror.
 const FAULT_IMAGES: &[&str] = &["go-runner", "py-runner"];
 
-/// The name of an image without registry and path, and its tag.
+/// Returns the name of an image without registry and path, and its tag or digest.
 pub(super) fn image_parts(image: &str) -> (&str, Option<&str>) {
     let name = image.rsplit('/').next().unwrap_or(image);
     let (name, digest) = name
@@ -230,13 +230,13 @@ pub(super) fn image_parts(image: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// Whether an image is one that holds Litmus' faults, perhaps a mirror of it. Whoever installs
-/// definitions may mirror images; who writes engines has no reason to name one.
+/// Whether an image is a Litmus fault image or a mirror of one. Administrators who install
+/// ChaosExperiments may mirror images, but authors of engines have no reason to name one.
 pub(super) fn fault_image(image: &str) -> bool {
     FAULT_IMAGES.contains(&image_parts(image).0)
 }
 
-/// Whether an image is one that Litmus itself brings along.
+/// Whether an image is one that Litmus itself uses.
 pub(super) fn own_image(image: &str) -> bool {
     let name_at = image.rfind('/').map_or(0, |slash| slash.saturating_add(1));
     let (path, name) = image.split_at_checked(name_at).unwrap_or((image, ""));
@@ -245,7 +245,7 @@ pub(super) fn own_image(image: &str) -> bool {
     IMAGES.contains(&untagged.as_str())
 }
 
-/// Whether a shell takes a text for one word, which is no option.
+/// Whether a shell treats the value as a single word that is not an option.
 pub(super) fn is_word(text: &str) -> bool {
     !text.starts_with('-') && made_of(text, "._-/,:=@%")
 }
@@ -259,8 +259,8 @@ fn each(text: &str, accepts: impl Fn(&str) -> bool) -> bool {
     text.split(',').all(accepts)
 }
 
-/// Whether a shell makes nothing but words of a text that it is given in double quotes. Those in the text end them, and
-/// the next begin them again.
+/// Whether a shell treats the value as plain words when it is placed in double quotes. A double
+/// quote in the value ends the quoting, and the next one restarts it.
 pub(super) fn stays_quoted(text: &str) -> bool {
     let mut is_quoted = true;
     let mut chars = text.chars();
