@@ -1,7 +1,7 @@
-//! From the parser's events to values. The one door to the YAML parser.
+//! Builds values from parser events. This is the only module that uses the YAML parser.
 //!
-//! Nothing here recurses, and what a document may cost is bounded: its nesting by [`DEEPEST`], what
-//! its aliases multiply by [`COPIES`].
+//! There is no recursion, and the cost of a document is bounded: nesting by [`MAX_DEPTH`], and
+//! alias expansion by [`MAX_ALIAS_EXPANSION`].
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -16,18 +16,18 @@ use super::position::Position;
 use super::scalar::{self, Type};
 use super::{DEEPEST, SyntaxError, explained};
 
-/// How much anchors and aliases may copy in one document.
+/// Maximum amount of data that anchors and aliases may copy in one document.
 const COPIES: Size = Size {
     nodes: 100_000,
     bytes: 8 << 20,
 };
 
-/// The parser gives up where this many comments could belong to one place or to another.
+/// Parser error for too many comments whose attachment is ambiguous.
 const TOO_MANY_COMMENTS: &str = "too many consecutive comments";
 
 const YAML_TAGS: &str = "tag:yaml.org,2002:";
 
-/// The documents in `text`, whose first line is line `first_line` of its file.
+/// Parses the documents in `text`, which starts at line `first_line` of its file.
 pub(super) fn compose(text: &str, first_line: usize) -> Result<Vec<Node>, SyntaxError> {
     match Composer::new(first_line).run(text) {
         Err(error) if error.message.starts_with(TOO_MANY_COMMENTS) => {
@@ -37,7 +37,7 @@ pub(super) fn compose(text: &str, first_line: usize) -> Result<Vec<Node>, Syntax
     }
 }
 
-/// The same text, lines and columns, with spaces in place of comments.
+/// Replaces comments with spaces, preserving lines and columns.
 fn without_comments(text: &str) -> String {
     let mut blank = text.to_owned();
     let mut scanner = Scanner::new(StrInput::new(text));
@@ -46,7 +46,7 @@ fn without_comments(text: &str) -> String {
             && let Some(range) = token.0.byte_range()
             && let Some(comment) = text.get(range.clone())
         {
-            // Columns after a comment matter to nobody, so bytes may stand for characters.
+            // Columns after a comment are never used, so one space per byte is fine.
             blank.replace_range(range, &" ".repeat(comment.len()));
         }
     }
@@ -156,7 +156,7 @@ impl Composer {
 
     fn alias(&mut self, anchor: usize, here: Position) -> Result<(), SyntaxError> {
         let Some(target) = self.anchors.get(&anchor) else {
-            return Err(here.error("the alias refers to a value that contains it"));
+            return Err(here.error("alias refers to a value that contains the alias"));
         };
         let (size, height) = (target.size, target.height);
         self.refuse_depth(height, here)?;
@@ -168,7 +168,7 @@ impl Composer {
         self.place(0, copy)
     }
 
-    /// Pays for a copy before it is made.
+    /// Deducts the cost of a copy from the budget before the copy is made.
     fn charge(&mut self, cost: Size, here: Position) -> Result<(), SyntaxError> {
         self.copies = self.copies.less(cost).ok_or_else(|| {
             here.error(format!(
@@ -180,7 +180,7 @@ impl Composer {
         Ok(())
     }
 
-    /// Puts a finished value where it belongs.
+    /// Adds a finished value to the enclosing collection, or to the finished documents.
     fn place(&mut self, anchor: usize, node: Node) -> Result<(), SyntaxError> {
         if anchor != 0 {
             self.charge(node.size, node.positions.start())?;
@@ -194,17 +194,17 @@ impl Composer {
     }
 }
 
-/// How a scalar is written: style and tag decide what it means.
+/// Style and tag of a scalar, which determine its meaning.
 struct Notation<'a> {
     style: ScalarStyle,
-    /// The anchor it is known by, 0 for none.
+    /// Anchor ID, or 0 for none.
     anchor: usize,
     tag: Option<Cow<'a, Tag>>,
 }
 
 impl Notation<'_> {
-    /// Whether it merges a map into the one around it. For kubectl `<<` in quotes does so too, where its tag is
-    /// `!!merge`, or `!`, which says nothing.
+    /// Whether the scalar is a merge key. kubectl also treats a quoted `<<` as one if it has the
+    /// tag `!!merge` or the non-specific tag `!`.
     fn is_merge(&self, text: &str) -> bool {
         let tagged = |tag: &Tag| {
             let says_nothing = tag.original_handle.is_empty() && tag.suffix == "!";
@@ -226,7 +226,7 @@ impl Notation<'_> {
         };
         match tag.suffix_in_namespace(YAML_TAGS).as_deref() {
             Some("binary") => Err(scalar::NoValue(
-                "tag !!binary, expected the text itself".to_owned(),
+                "unsupported tag !!binary, expected a plain string".to_owned(),
             )),
             Some(name) => scalar::tagged(Type::of_tag(name), text),
             None => Ok(Value::from(text)),

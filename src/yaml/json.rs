@@ -1,7 +1,8 @@
-//! JSON with positions.
+//! JSON parsing with source positions.
 //!
-//! serde_json tells where an error is but not where a value is. It reads no further than the first
-//! character of the value it is about to hand over, so a reader that counts knows where that is.
+//! serde_json reports the position of errors but not of values. It reads no further than the first
+//! character of the value that it is about to deserialize, so a reader that tracks its own position
+//! can supply it.
 
 use std::cell::Cell;
 use std::fmt;
@@ -15,7 +16,7 @@ use super::position::{Position, Positions};
 use super::scalar;
 use super::{SyntaxError, explained};
 
-/// The JSON values in `text`, one after the other; the first line is line `first_line` of its file.
+/// Parses consecutive JSON values in `text`, which starts at line `first_line` of its file.
 pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, Refused> {
     let tape = Tape::new(text, first_line);
     let mut json = serde_json::Deserializer::from_reader(&tape);
@@ -34,9 +35,9 @@ pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, Refused> 
     Ok(values)
 }
 
-/// Text that is no JSON, or JSON that no manifest may hold.
+/// Input that is not JSON, or JSON that is not allowed in a manifest.
 pub(super) struct Refused {
-    /// Whether it might be something else, such as YAML.
+    /// Whether the input is not JSON, in which case it may be YAML.
     pub(super) is_no_json: bool,
     pub(super) error: SyntaxError,
 }
@@ -48,7 +49,8 @@ impl Refused {
             column: error.column().max(1),
         };
         let full = error.to_string();
-        // The line is counted within this text; the position says it within the file.
+        // Strip serde_json's line number: it is relative to this chunk, while the position is
+        // relative to the file.
         let message = full
             .rsplit_once(" at line ")
             .map_or(full.as_str(), |(message, _)| message);
@@ -59,13 +61,13 @@ impl Refused {
     }
 }
 
-/// A text read byte by byte, that knows where it is.
+/// Reads a string byte by byte and tracks the position.
 struct Tape<'t> {
     rest: Cell<&'t [u8]>,
-    /// Where the last byte that was read stands.
+    /// Position of the last byte read.
     here: Cell<Position>,
     broken: Cell<bool>,
-    /// What is at fault, where it is not what was read last.
+    /// Position of the error, if it is not that of the last byte read.
     blamed: Cell<Option<Position>>,
 }
 
@@ -84,7 +86,7 @@ impl<'t> Tape<'t> {
     }
 
     fn pass(&self, byte: u8) {
-        // Bytes inside a character do not move the column.
+        // UTF-8 continuation bytes do not advance the column.
         const CONTINUES: std::ops::RangeInclusive<u8> = 0x80..=0xbf;
         let mut here = self.here.get();
         if self.broken.replace(byte == b'\n') {
@@ -111,7 +113,7 @@ impl io::Read for &Tape<'_> {
     }
 }
 
-/// Reads the value that begins where the tape is.
+/// Deserializes the value that starts at the reader's current position.
 #[derive(Clone, Copy)]
 struct At<'t>(&'t Tape<'t>);
 
@@ -125,7 +127,7 @@ impl<'de> DeserializeSeed<'de> for At<'_> {
     }
 }
 
-/// Reads one value.
+/// Visitor for one value.
 struct Reader<'t> {
     tape: &'t Tape<'t>,
     here: Position,
@@ -185,11 +187,11 @@ impl<'de> Visitor<'de> for Reader<'_> {
         let (mut entries, mut positions) = (Map::new(), Vec::new());
         while let Some((key, at)) = map.next_key_seed(At(self.tape))? {
             let Value::String(key) = key else {
-                return Err(A::Error::custom("a key, expected a string"));
+                return Err(A::Error::custom("invalid key, expected a string"));
             };
             if entries.contains_key(&key) {
                 self.tape.blamed.set(Some(at.start()));
-                let twice = format!("key {key:?} is written twice in one map");
+                let twice = format!("duplicate key {key:?}");
                 return Err(A::Error::custom(twice));
             }
             let (value, below) = map.next_value_seed(At(self.tape))?;

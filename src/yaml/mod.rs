@@ -1,8 +1,8 @@
-//! YAML and JSON as kubectl reads them, with the place of every field.
+//! Parses YAML and JSON as kubectl does, and records the source position of every field.
 //!
-//! Where kubectl and this module could differ, this module reads more, never less: what stands
-//! behind `--- ` on the same line or after `...` is a document too, and a key written twice is an
-//! error instead of a choice between the two.
+//! Where the two could differ, this module reads more than kubectl, never less. Content after
+//! `--- ` on the same line or after `...` is also a document, and a duplicate key is an error
+//! instead of one value winning.
 
 mod compose;
 mod json;
@@ -17,20 +17,20 @@ use node::Node;
 pub use position::{Position, Positions};
 use split::Chunk;
 
-/// How many levels of lists and maps a document may nest.
+/// Maximum nesting depth of lists and maps in a document.
 pub const DEEPEST: usize = 128;
 
-/// How many bytes a document may have; the API server accepts no larger request.
+/// Maximum size of a document in bytes. The API server rejects larger requests.
 pub const LARGEST: usize = 3 << 20;
 
 /// One document of a file.
 #[derive(Debug, Clone)]
 pub struct Document {
-    /// What it says, as JSON.
+    /// Content of the document, as JSON.
     pub value: Value,
-    /// The line of its first content, counted from 1.
+    /// First line with content, starting at 1.
     pub line: usize,
-    /// Where its fields stand.
+    /// Source positions of its fields.
     pub positions: Positions,
 }
 
@@ -44,18 +44,18 @@ impl From<Node> for Document {
     }
 }
 
-/// A text that cannot be read.
+/// A YAML or JSON parse error.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{position}: {message}")]
 pub struct SyntaxError {
-    /// Where reading stopped.
+    /// Position at which parsing stopped.
     pub position: Position,
-    /// What was found there, and what would be accepted.
+    /// Description of the problem and of what was expected.
     pub message: String,
 }
 
 impl Position {
-    /// An error here.
+    /// Returns an error at this position.
     fn error(self, message: impl Into<String>) -> SyntaxError {
         SyntaxError {
             position: self,
@@ -64,7 +64,7 @@ impl Position {
     }
 }
 
-/// What the parsers say, and what would be accepted instead.
+/// Parser messages, each with a replacement that says what was expected.
 const EXPLANATIONS: [(&str, &str); 18] = [
     (
         "recursion limit exceeded",
@@ -72,15 +72,15 @@ const EXPLANATIONS: [(&str, &str); 18] = [
     ),
     (
         "invalid indentation in multiline quoted scalar",
-        "a quoted text goes on in this line, expected deeper indentation than its key has",
+        "quoted string continues on this line, expected deeper indentation than its key",
     ),
     (
         "invalid indentation",
-        "indentation of no list or map above, expected that of one, or deeper within brackets",
+        "invalid indentation, expected that of an enclosing list or map, or deeper inside brackets",
     ),
     (
         "while parsing node, found unknown anchor",
-        "an alias without an anchor, expected &name at a value above",
+        "alias of an undefined anchor, expected &name on an earlier value",
     ),
     (
         "simple key expected ':'",
@@ -88,37 +88,34 @@ const EXPLANATIONS: [(&str, &str); 18] = [
     ),
     (
         "tabs disallowed within this context (block indentation)",
-        "a tab as indentation, expected spaces",
+        "tab used for indentation, expected spaces",
     ),
     (
         "tab cannot be used as indentation",
-        "a tab as indentation, expected spaces",
+        "tab used for indentation, expected spaces",
     ),
     (
         "mapping values are not allowed in this context",
-        "a second ': ' in one line, expected quotes around the text that holds it",
+        "second ': ' on one line, expected quotes around the string that contains it",
     ),
     (
         "did not find expected <document start>",
-        "text after the end of the document, expected it indented or behind `---`",
+        "content after the end of the document, expected it to be indented or to follow `---`",
     ),
     ("unclosed bracket '['", "unclosed bracket '[', expected ']'"),
     ("unclosed bracket '{'", "unclosed bracket '{', expected '}'"),
     (
         "unclosed quote",
-        "unclosed quote, expected the same quote again",
+        "unclosed quote, expected a matching closing quote",
     ),
     (
         "key must be a string",
-        "something else where a key belongs, expected text in double quotes",
+        "invalid key, expected a string in double quotes",
     ),
-    (
-        "trailing comma",
-        "a comma behind the last entry, expected another entry",
-    ),
+    ("trailing comma", "trailing comma, expected another entry"),
     (
         "trailing characters",
-        "text after the end of the document, expected nothing more",
+        "content after the end of the document, expected end of input",
     ),
     (
         "EOF while parsing a list",
@@ -130,11 +127,11 @@ const EXPLANATIONS: [(&str, &str); 18] = [
     ),
     (
         "EOF while parsing a string",
-        "unclosed quote, expected the same quote again",
+        "unclosed quote, expected a matching closing quote",
     ),
 ];
 
-/// The message of a parser as its reader needs it.
+/// Rewrites a parser message so that it says what was expected.
 fn explained(message: &str) -> String {
     let known = EXPLANATIONS.iter().find(|(found, _)| *found == message);
     match known {
@@ -144,9 +141,11 @@ fn explained(message: &str) -> String {
     }
 }
 
-/// The documents of a text, in order; empty ones are left out. An error in one hides no other.
+/// Parses the documents in `text`, in order, skipping empty ones. An error in one document does not
+/// affect the others.
 ///
-/// Documents of more than `largest` bytes are refused; [`LARGEST`] is what a cluster would take.
+/// Documents larger than `max_bytes` are rejected. [`MAX_DOCUMENT_BYTES`] is the limit of a
+/// cluster.
 #[must_use]
 pub fn read(text: &str, largest: usize) -> Vec<Result<Document, SyntaxError>> {
     let mut documents = Vec::new();
@@ -165,7 +164,7 @@ pub fn read(text: &str, largest: usize) -> Vec<Result<Document, SyntaxError>> {
 fn read_chunk(chunk: &Chunk<'_>, largest: usize) -> Result<Vec<Node>, SyntaxError> {
     if chunk.text.len() > largest {
         let message = format!(
-            "a document of {} bytes, expected no more than {largest}",
+            "document is {} bytes, expected at most {largest}",
             chunk.text.len()
         );
         return Err(chunk.start().error(message));
@@ -179,7 +178,8 @@ fn read_chunk(chunk: &Chunk<'_>, largest: usize) -> Result<Vec<Node>, SyntaxErro
     }
     match json::read(chunk.text, chunk.first_line) {
         Ok(values) => Ok(values),
-        // Flow notation of YAML begins like JSON. When it is neither, JSON was more likely meant.
+        // YAML flow style starts like JSON. If the input is neither, report the JSON error, since
+        // JSON was more likely intended.
         Err(refused) if refused.is_no_json => yaml().map_err(|_| refused.error),
         Err(refused) => Err(refused.error),
     }

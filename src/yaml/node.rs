@@ -1,4 +1,4 @@
-//! The values of a document while they are being put together.
+//! Document values under construction.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use super::SyntaxError;
 use super::position::{Position, Positions};
 use super::scalar;
 
-/// How much there is of a value: what copying it costs.
+/// Size of a value, which is the cost of copying it.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Size {
     pub(super) nodes: usize,
@@ -16,7 +16,7 @@ pub(super) struct Size {
 }
 
 impl Size {
-    /// A single node with so much text in it.
+    /// Returns the size of a single node that holds `text`.
     pub(super) fn of_text(text: &str) -> Self {
         Self {
             nodes: 1,
@@ -29,7 +29,7 @@ impl Size {
         self.bytes = self.bytes.saturating_add(other.bytes);
     }
 
-    /// What remains after `cost`, if it suffices.
+    /// Subtracts `cost`, or returns `None` if it exceeds this size.
     pub(super) fn less(self, cost: Self) -> Option<Self> {
         Some(Self {
             nodes: self.nodes.checked_sub(cost.nodes)?,
@@ -38,13 +38,13 @@ impl Size {
     }
 }
 
-/// A finished value and where it stands.
+/// A finished value and its source positions.
 #[derive(Debug, Clone)]
 pub(super) struct Node {
     pub(super) value: Value,
     pub(super) positions: Positions,
     pub(super) size: Size,
-    /// How many levels are nested in it.
+    /// Nesting depth of the value.
     pub(super) height: usize,
 }
 
@@ -64,7 +64,7 @@ impl Node {
 #[derive(Debug)]
 pub(super) struct Open {
     here: Position,
-    /// The anchor it is known by, 0 for none.
+    /// Anchor ID, or 0 for none.
     pub(super) anchor: usize,
     size: Size,
     height: usize,
@@ -80,13 +80,13 @@ enum Shape {
     Map {
         entries: Map<String, Value>,
         positions: Vec<(Box<str>, Positions)>,
-        /// Keys that came through `<<` and may be written again.
+        /// Keys merged in with `<<`, which may be overridden.
         merged: BTreeSet<String>,
         key: Option<Key>,
     },
 }
 
-/// A key that waits for its value.
+/// A key whose value has not been read yet.
 #[derive(Debug)]
 enum Key {
     Merge,
@@ -122,7 +122,7 @@ impl Open {
         }
     }
 
-    /// Takes `<<` where a key is expected; elsewhere it is text like any other.
+    /// Accepts `<<` as a merge key if a key is expected. Anywhere else it is an ordinary string.
     pub(super) fn take_merge_key(&mut self) -> bool {
         match &mut self.shape {
             Shape::Map { key, .. } if key.is_none() => {
@@ -133,7 +133,7 @@ impl Open {
         }
     }
 
-    /// Takes the next item, key or value.
+    /// Adds the next item, key or value.
     pub(super) fn take(&mut self, node: Node) -> Result<(), SyntaxError> {
         self.size.add(node.size);
         self.height = self.height.max(node.height.saturating_add(1));
@@ -167,17 +167,17 @@ impl Open {
             return Ok(());
         };
         if entries.contains_key(&name) && !merged.remove(&name) {
-            return Err(here.error(format!("key {name:?} is written twice in one map")));
+            return Err(here.error(format!("duplicate key {name:?}")));
         }
         positions.push((name.as_str().into(), node.positions.moved_to(here)));
         entries.insert(name, node.value);
         Ok(())
     }
 
-    /// Merges a map, or a list of maps of which the first counts most.
+    /// Merges a map, or a list of maps in which earlier ones take precedence.
     fn merge(&mut self, node: Node) -> Result<(), SyntaxError> {
         let here = node.positions.start();
-        let refused = || here.error("the value of <<, expected a map or a list of maps");
+        let refused = || here.error("invalid value for <<, expected a map or a list of maps");
         match node.value {
             Value::Object(entries) => self.merge_map(entries, &node.positions),
             Value::Array(items) => {
@@ -195,7 +195,7 @@ impl Open {
         Ok(())
     }
 
-    /// kubectl lets a merge overrule what stands above it, and be overruled by what stands below.
+    /// Merges one map. As in kubectl, it overrides earlier keys and is overridden by later ones.
     fn merge_map(&mut self, from: Map<String, Value>, at: &Positions) {
         if let Shape::Map {
             entries,
@@ -210,7 +210,7 @@ impl Open {
         }
     }
 
-    /// The finished value.
+    /// Returns the finished value.
     pub(super) fn close(self) -> Node {
         let (value, positions) = match self.shape {
             Shape::List { items, positions } => (

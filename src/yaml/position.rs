@@ -1,9 +1,9 @@
-//! Where the fields of a document stand in its file.
+//! Source positions of the fields of a document.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// A place in a file; both numbers count from 1.
+/// A position in a file. Line and column start at 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
     /// The line.
@@ -18,16 +18,16 @@ impl fmt::Display for Position {
     }
 }
 
-/// Where a value and everything in it stands. Cheap to clone.
+/// Source positions of a value and everything nested in it. Cheap to clone.
 ///
-/// A member of a map stands at its key, an item of a list at its first character.
+/// A map member is located at its key, and a list item at its first character.
 #[derive(Debug, Clone)]
 pub struct Positions {
     here: Position,
     below: Below,
 }
 
-/// What stands inside a value, in the order it was written.
+/// Positions of the children of a value, in source order.
 #[derive(Debug, Clone)]
 enum Below {
     Nothing,
@@ -51,13 +51,13 @@ impl Positions {
         Self { here, below }
     }
 
-    /// The same value, found at another place: behind its key, or through an alias.
+    /// Relocates the value to its key or to an alias. Its children keep their positions.
     pub(super) fn moved_to(mut self, here: Position) -> Self {
         self.here = here;
         self
     }
 
-    /// The members of a map, in the order they were written; none of another value.
+    /// Returns the members of a map in source order. Empty for other values.
     pub(super) fn members(&self) -> &[(Box<str>, Positions)] {
         match &self.below {
             Below::Members(members) => members,
@@ -65,7 +65,7 @@ impl Positions {
         }
     }
 
-    /// The items of a list; none of another value.
+    /// Returns the items of a list. Empty for other values.
     #[must_use]
     pub fn items(&self) -> &[Positions] {
         match &self.below {
@@ -74,22 +74,23 @@ impl Positions {
         }
     }
 
-    /// Where the value itself begins.
+    /// Returns the position at which the value starts.
     #[must_use]
     pub fn start(&self) -> Position {
         self.here
     }
 
-    /// Where the field at `path` stands, as [`Field::path`](crate::object::Field::path) writes it.
+    /// Returns the position of the field at `path`, in the format of
+    /// [`Field::path`](crate::object::Field::path).
     ///
-    /// A field that is missing stands where the nearest field around it does, so that every
-    /// message about an absent field has a line to point at.
+    /// A missing field is located at its nearest existing ancestor, so that every message about it
+    /// has a line to point at.
     #[must_use]
     pub fn locate(&self, path: &str) -> Position {
         self.walk(path).0.here
     }
 
-    /// Everything below the field at `path`, where there is such a field.
+    /// Returns the positions of the field at `path` and its children, if the field exists.
     #[must_use]
     pub fn below(&self, path: &str) -> Option<&Positions> {
         let (found, rest) = self.walk(path);
@@ -104,8 +105,8 @@ impl Positions {
         (found, rest)
     }
 
-    /// One step along the path. Paths do not escape their keys, so each key is tried as it would
-    /// be written. The last one counts: it is the one that was kept where keys were merged.
+    /// Follows one segment of `path`. Paths do not escape keys, so each key is tried in the form
+    /// that it would have in a path. The last match wins, as it does for merged keys.
     fn step<'p>(&self, path: &'p str) -> Option<(&Positions, &'p str)> {
         if let Some((index, after)) = index(path) {
             return Some((self.items().get(index)?, after));
@@ -115,13 +116,13 @@ impl Positions {
     }
 }
 
-/// The index in `[3].name`, and what follows it.
+/// Splits `[3].name` into the index and the rest.
 fn index(path: &str) -> Option<(usize, &str)> {
     let (digits, after) = path.strip_prefix('[')?.split_once(']')?;
     Some((digits.parse().ok()?, after))
 }
 
-/// What follows `key` when `path` begins with it.
+/// Returns the rest of `path` if it starts with `key`.
 fn after_key<'p>(path: &'p str, key: &str) -> Option<&'p str> {
     let bracketed = |path: &'p str| {
         path.strip_prefix("[\"")?
@@ -133,7 +134,7 @@ fn after_key<'p>(path: &'p str, key: &str) -> Option<&'p str> {
     } else {
         path.strip_prefix('.').unwrap_or(path).strip_prefix(key)?
     };
-    // Behind a colon the path goes on inside the text that stands here.
+    // After a colon, the path continues inside the string value of this field.
     (after.is_empty() || after.starts_with(['.', '[', ':'])).then_some(after)
 }
 

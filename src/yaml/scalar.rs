@@ -1,7 +1,7 @@
-//! What a scalar means: YAML 1.1 as kubectl resolves it, not YAML 1.2 as the parser reads it.
+//! Resolves scalars by the YAML 1.1 rules that kubectl uses, not the YAML 1.2 rules of the parser.
 //!
-//! kubectl turns YAML into JSON before anything looks at it, so `mode: no` is the boolean false, `017`
-//! is fifteen, and `5.0` is the integer 5. Whoever checks a manifest has to see the same values.
+//! kubectl converts YAML to JSON before anything else, so `mode: no` is the boolean false, `017` is
+//! fifteen, and `5.0` is the integer 5. A manifest has to be checked with the same values.
 
 use serde_json::{Number, Value};
 
@@ -13,7 +13,7 @@ const FALSE: [&str; 11] = [
 ];
 const NULL: [&str; 5] = ["", "~", "null", "Null", "NULL"];
 
-/// A scalar's type as an explicit tag names it.
+/// Scalar type named by an explicit tag.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Type {
     Text,
@@ -24,7 +24,7 @@ pub(super) enum Type {
 }
 
 impl Type {
-    /// The type that the tag `!!name` asks for. Tags kubectl does not know mean text.
+    /// Returns the type for the tag `!!name`. Tags that kubectl does not recognise mean string.
     pub(super) fn of_tag(name: &str) -> Self {
         match name {
             "int" => Self::Integer,
@@ -36,11 +36,11 @@ impl Type {
     }
 }
 
-/// A scalar without a value in JSON.
+/// Error for a scalar that cannot be converted to JSON.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct NoValue(pub(super) String);
 
-/// What a plain scalar means.
+/// Resolves a plain scalar.
 pub(super) fn plain(text: &str) -> Result<Value, NoValue> {
     let first = text.bytes().next().unwrap_or(b'~');
     match first {
@@ -52,11 +52,11 @@ pub(super) fn plain(text: &str) -> Result<Value, NoValue> {
     }
 }
 
-/// What a scalar with an explicit tag means.
+/// Resolves a scalar with an explicit tag.
 pub(super) fn tagged(wanted: Type, text: &str) -> Result<Value, NoValue> {
     let (accepts, expected): (fn(&Value) -> bool, &str) = match wanted {
         Type::Text => return Ok(Value::from(text)),
-        Type::Integer => (|it| it.is_i64() || it.is_u64(), "a whole number"),
+        Type::Integer => (|it| it.is_i64() || it.is_u64(), "an integer"),
         Type::Float => (Value::is_number, "a number"),
         Type::Boolean => (Value::is_boolean, "true or false"),
         Type::Null => (Value::is_null, "null"),
@@ -66,13 +66,13 @@ pub(super) fn tagged(wanted: Type, text: &str) -> Result<Value, NoValue> {
         return Ok(value);
     }
     Err(NoValue(format!(
-        "{text:?}, expected {expected}, as its tag says"
+        "{text:?} does not match its tag, expected {expected}"
     )))
 }
 
-/// The number as kubectl hands it on: whole numbers lose their fraction and exponent.
+/// Converts a float as kubectl does: integral values lose their fraction and exponent.
 pub(super) fn number(float: f64) -> Option<Value> {
-    // Past this the JSON encoder of Go writes an exponent, and the number stays a float.
+    // From this magnitude on, Go's JSON encoder writes an exponent and the number stays a float.
     const LONGEST: f64 = 1e21;
     if float.fract() == 0.0
         && float.abs() < LONGEST
@@ -83,7 +83,7 @@ pub(super) fn number(float: f64) -> Option<Value> {
     Number::from_f64(float).map(Value::Number)
 }
 
-/// A scalar as the key of a map: JSON has only strings there.
+/// Converts a scalar to a map key, which must be a string in JSON.
 pub(super) fn key(value: Value) -> Result<String, NoValue> {
     let unsupported = |value: &dyn std::fmt::Display| {
         NoValue(format!(
@@ -119,9 +119,9 @@ fn word(text: &str) -> Value {
 
 fn numeric(text: &str) -> Result<Value, NoValue> {
     if is_no_number(text) {
-        return Err(NoValue(format!("{text}, expected a number JSON can hold")));
+        return Err(NoValue(format!("{text}, expected a finite number")));
     }
-    // Underscores may part digits, but not in a number that begins with its point.
+    // Underscores may separate digits, except in a number that starts with a decimal point.
     let plain = if text.starts_with('.') {
         text.to_owned()
     } else {
@@ -138,7 +138,7 @@ fn is_no_number(text: &str) -> bool {
     infinite || [".nan", ".NaN", ".NAN"].contains(&text)
 }
 
-/// A whole number in base 2, 8, 10 or 16; a leading zero means octal.
+/// Parses an integer in base 2, 8, 10 or 16. A leading zero means octal.
 fn integer(text: &str) -> Option<Value> {
     let sign = text.strip_prefix('-').or(text.strip_prefix('+'));
     let (digits, base) = base(sign.unwrap_or(text));
@@ -258,7 +258,7 @@ mod tests {
         let refused = tagged(Type::Integer, "many").unwrap_err().0;
         assert_eq!(
             refused,
-            "\"many\", expected a whole number, as its tag says"
+            "\"many\" does not match its tag, expected an integer"
         );
     }
 

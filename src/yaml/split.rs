@@ -1,33 +1,35 @@
-//! A text cut into documents before any is parsed, so that a broken one hides no other.
+//! Splits input into documents before parsing, so that an error in one does not affect the others.
 
 use super::SyntaxError;
 use super::position::Position;
 
-/// The text of a document, sometimes of several.
+/// Source text of one document, or occasionally of several.
 pub(super) struct Chunk<'t> {
     pub(super) text: &'t str,
-    /// The line of the file it begins in, counted from 1.
+    /// Line of the file on which it starts, counted from 1.
     pub(super) first_line: usize,
 }
 
-/// What a line does to the document it stands in.
+/// Classification of a line for splitting.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Line {
-    /// `---`, perhaps with a comment: a document ends before it and one begins after it.
+    /// `---`, optionally with a comment. Ends one document, and the next starts on the following
+    /// line.
     Separator,
-    /// `--- text`: a document begins in it.
+    /// `--- text`. A document starts on this line.
     Opening,
-    /// Blank, or a comment: nothing a document would be needed for.
+    /// A blank line or a comment, which does not make a document non-empty.
     Idle,
-    /// `%YAML 1.1`: belongs to the document that is opened after it.
+    /// `%YAML 1.1`. Belongs to the next document.
     Directive,
     Content,
 }
 
-/// What ends a line for kubectl beside a line feed. A comment ends there too, and what follows it counts.
+/// Line breaks that kubectl recognises in addition to line feed. They also end a comment, so what
+/// follows them is content.
 const BREAKS: [char; 4] = ['\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
-/// Whether a text is blank, or a comment and nothing more.
+/// Whether `text` is blank or only a comment.
 fn is_idle(text: &str) -> bool {
     let text = text.trim();
     text.is_empty() || (text.starts_with('#') && !text.contains(BREAKS))
@@ -53,7 +55,7 @@ impl Line {
     }
 }
 
-/// The documents of `text`, without byte order marks and without those that are empty.
+/// Splits `text` into documents, dropping byte order marks and empty documents.
 pub(super) fn chunks(text: &str) -> Vec<Chunk<'_>> {
     let mut cutter = Cutter {
         text,
@@ -76,10 +78,10 @@ pub(super) fn chunks(text: &str) -> Vec<Chunk<'_>> {
 
 struct Cutter<'t> {
     text: &'t str,
-    /// Where the document began.
+    /// Byte offset at which the current document starts.
     from: usize,
     first_line: usize,
-    /// Whether it holds directives, and whether anything else.
+    /// Whether the current document has directives, and whether it has other content.
     directives: bool,
     content: bool,
     chunks: Vec<Chunk<'t>>,
@@ -88,7 +90,7 @@ struct Cutter<'t> {
 impl Cutter<'_> {
     fn pass(&mut self, line: Line, bytes: std::ops::Range<usize>, number: usize) {
         let begins = match line {
-            // The document that directives belong to begins with its separator.
+            // After directives, the separator starts their document instead of ending it.
             Line::Separator | Line::Opening if self.directives && !self.content => None,
             Line::Separator => Some((bytes.end, number + 1)),
             Line::Opening => Some((bytes.start, number)),
@@ -120,7 +122,7 @@ impl Cutter<'_> {
 }
 
 impl Chunk<'_> {
-    /// Where it begins.
+    /// Returns the position at which the chunk starts.
     pub(super) fn start(&self) -> Position {
         Position {
             line: self.first_line,
@@ -128,7 +130,7 @@ impl Chunk<'_> {
         }
     }
 
-    /// Behind so many lines and, in the next one, behind `before`.
+    /// Returns the position `lines` lines into the chunk, just after the prefix `before`.
     fn position(&self, lines: usize, before: &str) -> Position {
         Position {
             line: self.first_line.saturating_add(lines),
@@ -136,8 +138,8 @@ impl Chunk<'_> {
         }
     }
 
-    /// The characters YAML leaves out of a document, and those that end a line for kubectl but not
-    /// for the parser here: with them, the two would read different manifests.
+    /// Rejects characters that YAML forbids, and those that are line breaks for kubectl but not for
+    /// this parser, which would make the two read different manifests.
     pub(super) fn refuse_control_characters(&self) -> Result<(), SyntaxError> {
         let refused = |char: char| {
             matches!(char, '\u{85}' | '\u{2028}' | '\u{2029}' | '\u{feff}')
@@ -151,12 +153,12 @@ impl Chunk<'_> {
         let found = after.chars().next().map_or(0, u32::from);
         let position = self.position(before.matches('\n').count(), line);
         Err(position.error(format!(
-            "character U+{found:04X}, expected it as \"\\u{found:04X}\" in double quotes"
+            "character U+{found:04X} is not allowed, expected the escape \"\\u{found:04X}\" in double quotes"
         )))
     }
 
-    /// The first template placeholder that stands where a value or a line should begin: the likely
-    /// reason why the document cannot be read.
+    /// Returns an error for the first template placeholder at the start of a value or line, which
+    /// is the likely cause of a parse failure.
     pub(super) fn placeholder(&self) -> Option<SyntaxError> {
         self.text.lines().enumerate().find_map(|(index, line)| {
             let at = line.find("{{")?;

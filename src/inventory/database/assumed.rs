@@ -1,4 +1,4 @@
-//! The pods that an operator makes of the parts of a resource: members, proxies and the rest.
+//! Assumed pods for the components of a custom resource: members, proxies and others.
 
 use std::collections::BTreeMap;
 
@@ -17,23 +17,23 @@ pub(super) const COMPONENT: &str = "app.kubernetes.io/component";
 pub(super) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 pub(super) const PART_OF: &str = "app.kubernetes.io/part-of";
 
-/// A part of a resource, which becomes a workload.
+/// A component of a custom resource, for which the operator creates one workload.
 pub(super) struct Part<'p> {
     /// Kind of the workload, `StatefulSet` or `Deployment`.
     pub(super) workload: &'static str,
-    /// The name of the workload.
+    /// Name of the workload.
     pub(super) name: String,
-    /// Where the resource describes the part: its labels, its annotations and its size.
+    /// JSON pointer to the component's labels, annotations and size in the resource.
     pub(super) spec: String,
-    /// How many pods it has when the resource does not say.
+    /// Default pod count.
     pub(super) size: u32,
-    /// The labels of the operator, which win over those of the user.
+    /// Labels set by the operator. They override the user's.
     pub(super) labels: Vec<(&'p str, &'p str)>,
     pub(super) containers: Vec<&'p str>,
 }
 
 impl Part<'_> {
-    /// The pods of this part of `object`.
+    /// Returns the pods of this component of `object`.
     pub(super) fn pods(&self, object: &Object) -> Vec<Pod> {
         let template = self.template(object.value());
         let pod = |index: u32| {

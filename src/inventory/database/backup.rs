@@ -1,4 +1,4 @@
-//! When a database was last backed up, and whether that or a restore is under way.
+//! Determines the last backup of a database, and whether a backup or restore is in progress.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -9,26 +9,27 @@ use crate::inventory::lenient::{instant, text};
 use crate::inventory::{Backup, Origin};
 use crate::object::Object;
 
-/// How the objects of one kind record a backup or a restore. Fields are JSON pointers, words exact.
+/// Schema of a kind that records backups or restores. Fields are given as JSON pointers, and states
+/// are compared exactly.
 pub(super) struct Records {
     pub(super) kind: Kind,
-    /// Where it names its database.
+    /// Pointer to the name of the database.
     pub(super) of: &'static str,
     pub(super) state: &'static str,
     pub(super) succeeded: &'static str,
     pub(super) failed: &'static [&'static str],
-    /// Where it says when it finished.
+    /// Pointer to the completion time.
     pub(super) at: &'static str,
 }
 
-/// Something that succeeded, and when it finished, where that can be read.
+/// A successful backup or restore, with its completion time if that could be parsed.
 pub(super) struct Success {
     pub(super) what: String,
     pub(super) at: Option<Timestamp>,
 }
 
 impl Records {
-    /// What succeeded, of those not being deleted.
+    /// Returns the successful operations, excluding objects that are being deleted.
     pub(super) fn successes(&self, evidence: &Evidence<'_>) -> Vec<Success> {
         let objects = evidence.naming(self.kind, self.of);
         let kept = objects.filter(|it| !it.is_leaving());
@@ -40,13 +41,14 @@ impl Records {
         succeeded.map(success).collect()
     }
 
-    /// One that has neither succeeded nor failed yet.
+    /// Describes an operation that has neither succeeded nor failed yet.
     pub(super) fn unfinished(&self, evidence: &Evidence<'_>) -> Option<String> {
         self.first_unfinished(evidence)
             .map(|(_, unfinished)| unfinished)
     }
 
-    /// The first that has neither succeeded nor failed yet, and a phrase on it.
+    /// Returns the first object that has neither succeeded nor failed yet, with a description of
+    /// its state.
     pub(super) fn first_unfinished<'e>(
         &self,
         evidence: &Evidence<'e>,
@@ -60,7 +62,7 @@ impl Records {
             .filter(|it| !finished(it));
         let object = objects.next()?;
         let unfinished = match self.state(object.value()) {
-            "" => format!("{} has not begun", named(object)),
+            "" => format!("{} has not started", named(object)),
             state => format!("{} is \"{state}\"", named(object)),
         };
         Some((object, unfinished))
@@ -71,42 +73,42 @@ impl Records {
     }
 }
 
-/// When the last of these finished.
+/// Returns the latest completion time.
 pub(super) fn latest(successes: &[Success]) -> Option<Timestamp> {
     successes.iter().filter_map(|it| it.at).max()
 }
 
-/// Kind and name of an object, as messages name it.
+/// Formats an object as `Kind name` for messages.
 pub(super) fn named(object: &Object) -> String {
     format!("{} {}", object.reference().kind, object.reference().name)
 }
 
-/// The newest of `backups` that is of this database, and not of an earlier one of its name or of
-/// what it held before it was restored.
+/// Returns the newest valid backup. Backups of an earlier database with the same name, and those
+/// from before the last restore, are ignored.
 pub(super) fn newest(evidence: &Evidence<'_>, backups: &[Success], restores: &[Success]) -> Backup {
     let created = instant(evidence.value(), "/metadata/creationTimestamp");
     let told = newest_since(created, backups, restores);
     told.unwrap_or_else(|| match evidence.resource {
         _ if evidence.world.origin == Origin::Manifests => unrecorded(),
-        None => Backup::Unknown("its resource is not in the inventory".to_owned()),
+        None => Backup::Unknown("its custom resource is not in the inventory".to_owned()),
         Some(_) => Backup::Never,
     })
 }
 
-/// What is said of backups where the world is manifests.
+/// Returns the backup state for an inventory built from manifests.
 pub(super) fn unrecorded() -> Backup {
-    Backup::Unknown("manifests do not tell what was backed up".to_owned())
+    Backup::Unknown("manifests contain no backup history".to_owned())
 }
 
-/// The newest of `backups` since the database was made and since it was last restored; `None`
-/// where there is none.
+/// Returns the newest backup since the database was created and since its last restore, or `None`
+/// if there is none.
 pub(super) fn newest_since(
     created: Option<Timestamp>,
     backups: &[Success],
     restores: &[Success],
 ) -> Option<Backup> {
     let untold =
-        |it: &Success| Backup::Unknown(format!("{} does not say when it finished", it.what));
+        |it: &Success| Backup::Unknown(format!("{} has no valid completion time", it.what));
     if let Some(restore) = restores.iter().find(|it| it.at.is_none()) {
         return Some(untold(restore));
     }

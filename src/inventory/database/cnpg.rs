@@ -25,7 +25,7 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-/// Beginnings of the phases in which the operator is changing something.
+/// Prefixes of the phases in which the operator is changing the cluster.
 const CHANGING: &[&str] = &[
     "Applying configuration",
     "Cluster is restarting",
@@ -39,14 +39,15 @@ const CHANGING: &[&str] = &[
     "Waiting for the instances",
 ];
 
-/// Those of them in which it brings back instances that are missing.
+/// The subset of those in which it is replacing missing instances.
 const MENDING: &[&str] = &["Creating", "Failing over", "Waiting for the instances"];
 
 pub(super) const CLUSTER: &str = "cnpg.io/cluster";
 pub(super) const POD_ROLE: &str = "cnpg.io/podRole";
 pub(super) const ROLE: &str = "cnpg.io/instanceRole";
 
-/// Poolers and jobs say what they are; so do instances, but for those of old operators.
+/// Returns the cluster of an instance pod. Poolers, jobs and instances are labelled as such, except
+/// for the instances of old operator versions.
 fn member_of(pod: &Pod) -> Option<&str> {
     let owned = pod
         .owner
@@ -89,14 +90,14 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// Every member that a label or the status calls the primary, or means to make it.
+/// Returns every member that a label or the status names as the current or target primary.
 fn writers(evidence: &Evidence<'_>) -> Vec<PodId> {
     let named = ["/status/currentPrimary", "/status/targetPrimary"];
     let named = named.map(|pointer| text(evidence.value(), pointer));
     evidence.those(|pod| role(pod) == "primary" || named.contains(&pod.name.as_str()))
 }
 
-/// The role a label tells; older operators wrote another one.
+/// Returns the role label of a pod, falling back to the label of older operator versions.
 fn role(pod: &Pod) -> &str {
     match pod.label(ROLE) {
         "" => pod.label("role"),
@@ -104,8 +105,8 @@ fn role(pod: &Pod) -> &str {
     }
 }
 
-/// Members that would be promoted: replicas that are not fenced, and only while the operator is at
-/// work. One without a role has not joined yet.
+/// Returns the members eligible for promotion: unfenced replicas, provided that reconciliation is
+/// enabled. A pod without a role has not joined yet.
 fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
     let disabled = evidence.annotation("cnpg.io/reconciliationLoop") == "disabled";
     let quorum = failover_quorum(evidence);
@@ -119,7 +120,7 @@ fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
     standbys
 }
 
-/// The fenced instances; all of them when the annotation cannot be read.
+/// Returns the fenced instances, or `*` (all) if the annotation cannot be parsed.
 fn fenced(evidence: &Evidence<'_>) -> Vec<String> {
     match evidence.annotation("cnpg.io/fencedInstances") {
         "" => Vec::new(),
@@ -127,8 +128,8 @@ fn fenced(evidence: &Evidence<'_>) -> Vec<String> {
     }
 }
 
-/// How many standbys must stay beside the primary, and one more without it: as many as must
-/// confirm each commit, and enough for a promotion to be safe.
+/// Returns how many standbys must remain in addition to the primary (one more if it is lost):
+/// enough to acknowledge each commit, and enough for a safe promotion.
 fn standbys_needed(evidence: &Evidence<'_>) -> u32 {
     let resource = evidence.value();
     let synchronous = "/spec/postgresql/synchronous";
@@ -136,7 +137,7 @@ fn standbys_needed(evidence: &Evidence<'_>) -> u32 {
         return count(resource, "/spec/minSyncReplicas").unwrap_or(0);
     };
     let number = count(settings, "/number").unwrap_or(evidence.size);
-    // Told that durability is preferred, it waits for as many as there are.
+    // With `dataDurability: preferred`, commits wait only for the standbys that are available.
     let confirming = match text(settings, "/dataDurability") {
         "preferred" => 1,
         _ => number,
@@ -149,7 +150,8 @@ fn standbys_needed(evidence: &Evidence<'_>) -> u32 {
     confirming
 }
 
-/// By whom the operator tells whether a promotion is safe, where it asks that.
+/// Returns the FailoverQuorum that the operator uses to decide whether a promotion is safe, if
+/// there is one.
 fn failover_quorum<'e>(evidence: &Evidence<'e>) -> Option<&'e Value> {
     let world = evidence.world;
     let found = world.find(FAILOVER_QUORUM, evidence.namespace, evidence.name);
@@ -158,12 +160,14 @@ fn failover_quorum<'e>(evidence: &Evidence<'e>) -> Option<&'e Value> {
 
 const STANDBYS: &str = "/status/standbyNames";
 
-/// Whether a failover quorum is in force. While it is changed it names nobody, and nobody is promoted.
+/// Whether a failover quorum is in force. During reconfiguration it lists no standbys, and none is
+/// promoted.
 fn names_standbys(quorum: &Value) -> bool {
     !list(quorum, STANDBYS).is_empty()
 }
 
-/// With a failover quorum, promotion needs so many standbys that one of them has every commit.
+/// Returns how many standbys a promotion needs under a failover quorum, so that at least one of
+/// them has every commit.
 fn promotion_needs(evidence: &Evidence<'_>, settings: &Value) -> u32 {
     let live = failover_quorum(evidence).filter(|it| names_standbys(it));
     let standbys = match live {
@@ -175,7 +179,7 @@ fn promotion_needs(evidence: &Evidence<'_>, settings: &Value) -> u32 {
     standbys.saturating_sub(confirming.unwrap_or(0))
 }
 
-/// Standbys that may confirm: all others, and those outside that are named.
+/// Counts the potentially synchronous standbys: all other instances, plus the named external ones.
 fn potential(evidence: &Evidence<'_>, settings: &Value) -> u32 {
     let named = ["/standbyNamesPre", "/standbyNamesPost"];
     let named = named.map(|names| narrow(list(settings, names).len()));
@@ -188,7 +192,7 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         return Some("some of its instances are fenced".to_owned());
     }
     if evidence.annotation("cnpg.io/reconciliationLoop") == "disabled" {
-        return Some("its operator is told not to act, so nothing would fail over".to_owned());
+        return Some("reconciliation is disabled, so there would be no failover".to_owned());
     }
     if !evidence.has_status() {
         return None;
@@ -199,12 +203,12 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     if phase != HEALTHY {
         Some(format!("its phase is \"{phase}\""))
     } else if ready != "True" {
-        Some(format!("its condition Ready is {ready}"))
+        Some(format!("its Ready condition is {ready}"))
     } else if count(resource, "/status/readyInstances").unwrap_or(0) == 0 {
         Some("none of its instances is ready".to_owned())
     } else {
         let failing = condition(resource, ARCHIVING) == Some("False");
-        failing.then(|| "it fails to archive its write-ahead log".to_owned())
+        failing.then(|| "WAL archiving is failing".to_owned())
     }
 }
 
@@ -214,7 +218,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
         .map(|it| text(resource, &format!("/status/{it}")));
     if !target.is_empty() && current != target {
         return Some(format!(
-            "its primary moves from \"{current}\" to \"{target}\""
+            "its primary is switching from \"{current}\" to \"{target}\""
         ));
     }
     if CHANGING
@@ -232,7 +236,7 @@ fn mending(evidence: &Evidence<'_>) -> bool {
     beginnings.any(|it| phase.starts_with(it)) && backing_up(evidence).is_none()
 }
 
-/// A backup that has not ended, and the pod that it is taken from.
+/// Describes an unfinished backup and the pod that it is taken from.
 fn backing_up(evidence: &Evidence<'_>) -> Option<String> {
     let (backup, unfinished) = BACKUPS.first_unfinished(evidence)?;
     match text(backup.value(), "/status/instanceID/podName") {

@@ -1,4 +1,5 @@
-//! What CloudNativePG tells of backups: objects of its own, its resource, the stores of plugins.
+//! Backup state of a CloudNativePG Cluster, from Backup objects, the Cluster status and the
+//! ObjectStores of plugins.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -21,10 +22,10 @@ pub(super) const BACKUPS: Records = Records {
 
 pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 
-/// Where the operator itself keeps backups and the log, without a plugin.
+/// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
 
-/// Whether it is told to archive its write-ahead log.
+/// Whether WAL archiving is configured.
 fn archives(evidence: &Evidence<'_>) -> bool {
     let resource = evidence.value();
     let plugins = list(resource, "/spec/plugins").iter();
@@ -33,7 +34,7 @@ fn archives(evidence: &Evidence<'_>) -> bool {
     told && evidence.annotation("cnpg.io/skipWalArchiving") != "enabled"
 }
 
-/// Whether a plugin is switched on, as it is where nothing is said.
+/// Whether a plugin is enabled, which is the default.
 pub(super) fn enabled(plugin: &Value) -> bool {
     plugin.pointer("/enabled") != Some(&Value::Bool(false))
 }
@@ -46,11 +47,12 @@ pub(super) fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     condition(resource, ARCHIVING).map(|status| status == "True")
 }
 
-/// The newest backup, which is of use only with the log that was written meanwhile.
+/// Returns the newest backup. It is usable only together with the WAL written while it was taken.
 pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
     let resource = evidence.value();
     let mut backups = BACKUPS.successes(evidence);
-    // Of backups by a plugin the status says nothing; what it says is then of earlier ones.
+    // The status does not report backups taken by a plugin, so with a plugin it refers to earlier
+    // ones.
     let in_tree = is_set(resource, IN_TREE);
     let reported = instant(resource, "/status/lastSuccessfulBackup").filter(|_| in_tree);
     let reported = reported.into_iter().chain(stored(evidence));
@@ -62,13 +64,13 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
     let archived = condition(resource, ARCHIVING) == Some("True") || !archives(evidence);
     match newest {
         Backup::At(_) if !archived => {
-            Backup::Unknown("the write-ahead log it needs is not known to be archived".to_owned())
+            Backup::Unknown("the WAL that the backup needs is not known to be archived".to_owned())
         }
         Backup::At(_) | Backup::Never | Backup::Unknown(_) => newest,
     }
 }
 
-/// What the object stores of its plugins say of its newest backup.
+/// Returns the last successful backup time from the ObjectStore of each enabled plugin.
 fn stored(evidence: &Evidence<'_>) -> Vec<Timestamp> {
     let plugins = list(evidence.value(), "/spec/plugins").iter();
     let stored = |plugin: &Value| {
@@ -95,8 +97,8 @@ pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)
     running.map(schedule).collect()
 }
 
-/// CloudNativePG puts seconds first, and lets the day of the week be left out: `0 2 * * *` is the
-/// second minute of every hour.
+/// Converts a CloudNativePG schedule to five-field cron. CloudNativePG puts seconds first and makes
+/// the day of the week optional: `0 2 * * *` is minute 2 of every hour.
 fn five_fields(schedule: &str) -> String {
     let fields: Vec<&str> = schedule.split_whitespace().collect();
     let plain = |second: &str| second.parse::<u32>().is_ok();
@@ -107,7 +109,7 @@ fn five_fields(schedule: &str) -> String {
         [second, minute, hour, day, month, weekday] if plain(second) => {
             format!("{minute} {hour} {day} {month} {weekday}")
         }
-        // Five fields that mean something else must not be read as five fields.
+        // These five fields start with seconds, so they must not parse as standard cron.
         [_, _, _, _, _] => format!("{schedule} *"),
         _ => schedule.to_owned(),
     }

@@ -1,4 +1,4 @@
-//! The pods that CloudNativePG makes: instances, which it owns itself, and poolers.
+//! Assumed pods of CloudNativePG: instances, which the Cluster owns directly, and poolers.
 
 use std::collections::BTreeMap;
 
@@ -56,7 +56,7 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
     })
 }
 
-/// The pods of the Poolers of a world. They are a workload, not members.
+/// Returns the pods of all Poolers. They form a workload and are not members.
 pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
     let pods = |pooler: &Object| {
         let (name, place) = (

@@ -1,5 +1,5 @@
-//! Whether a backup of CloudNativePG was ever restored: into another Cluster, which names the backup
-//! that it is made from, or the archive.
+//! Detects restores of CloudNativePG backups. A restore creates another Cluster, which names the
+//! Backup or the archive that it is bootstrapped from.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -14,20 +14,21 @@ use crate::object::Object;
 
 pub(super) const HEALTHY: &str = "Cluster in healthy state";
 
-/// Where a server keeps its backups and its log, as its Cluster says it.
+/// Location of a server's backups and WAL, as specified in a Cluster.
 struct Archive<'w> {
     server: &'w str,
     store: Store<'w>,
 }
 
 enum Store<'w> {
-    /// In an object of the plugin, by namespace and name.
+    /// An ObjectStore of the plugin, by namespace and name.
     Object(&'w str, &'w str),
-    /// In the Cluster itself.
+    /// Settings inline in the Cluster.
     Within(&'w Value),
 }
 
-/// When a backup or the archive of this database was last made into another one that serves.
+/// Returns when a backup or the archive of this database was last restored into another Cluster
+/// that is healthy.
 pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = own(evidence);
     latest(evidence, CNPG, |it| {
@@ -40,7 +41,7 @@ pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     })
 }
 
-/// Where this database keeps its own.
+/// Returns the archives that this database writes to.
 fn own<'e>(evidence: &Evidence<'e>) -> Vec<Archive<'e>> {
     let resource = evidence.value();
     let plugins = list(resource, "/spec/plugins").iter();
@@ -52,7 +53,7 @@ fn own<'e>(evidence: &Evidence<'e>) -> Vec<Archive<'e>> {
     by_plugin.chain(within).collect()
 }
 
-/// The archive that a Cluster is recovered from.
+/// Returns the archive that a Cluster is recovered from.
 fn source<'w>(copy: &'w Object, recovery: &'w Value) -> Option<Archive<'w>> {
     let name = text(recovery, "/source");
     let mut known = list(copy.value(), "/spec/externalClusters").iter();
@@ -82,12 +83,12 @@ impl<'w> Archive<'w> {
         }
     }
 
-    /// The endpoint and the path, where they are known.
+    /// Returns the endpoint and the destination path, if known.
     fn place(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
         let settings = match self.store {
             Store::Within(settings) => settings,
-            Store::Object(place, name) => {
-                let store = world.find(OBJECT_STORE, place, name)?;
+            Store::Object(ns, name) => {
+                let store = world.find(OBJECT_STORE, ns, name)?;
                 store.value().pointer("/spec/configuration")?
             }
         };
@@ -97,7 +98,8 @@ impl<'w> Archive<'w> {
     }
 }
 
-/// Whether one is the same place under the same name. Stores are looked up only where the name fits.
+/// Whether `other` has the same server name and location as one of `own`. ObjectStores are looked
+/// up only if the name matches.
 fn is_among<'w>(world: &World<'w>, own: &[Archive<'w>], other: Option<Archive<'w>>) -> bool {
     let Some(other) = other else {
         return false;
@@ -109,7 +111,8 @@ fn is_among<'w>(world: &World<'w>, own: &[Archive<'w>], other: Option<Archive<'w
     })
 }
 
-/// Whether a Backup beside the copy is a finished one of this database, of its present life.
+/// Whether `name`, in the namespace of `copy`, is a completed Backup of this database that finished
+/// after the database was created.
 fn is_backup_of(evidence: &Evidence<'_>, copy: &Object, name: &str) -> bool {
     let mut own = evidence.naming(BACKUPS.kind, BACKUPS.of);
     let found = own
@@ -123,7 +126,7 @@ fn is_backup_of(evidence: &Evidence<'_>, copy: &Object, name: &str) -> bool {
         })
 }
 
-/// Whether a Cluster is up, so that what it is made from was restored.
+/// Whether a Cluster is up, which shows that its recovery succeeded.
 fn serves(resource: &Value) -> bool {
     text(resource, "/status/phase") == HEALTHY
         && condition(resource, "Ready") == Some("True")

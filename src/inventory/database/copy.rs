@@ -1,5 +1,5 @@
-//! Databases that were made from what another one backed up: where a restore is a new database, they
-//! are what tells of it.
+//! Databases created from another database's backup. Where a restore creates a new database, such a
+//! copy is the only evidence of it.
 
 use jiff::Timestamp;
 
@@ -11,8 +11,9 @@ use crate::object::Object;
 
 const CREATED: &str = "/metadata/creationTimestamp";
 
-/// When the last of those was made that are copies of this database, of its present life: nothing says when
-/// a restore ended, and it was no earlier.
+/// Returns the creation time of the newest copy of this database, ignoring copies that are older
+/// than the database. The end of a restore is not recorded, so the creation time serves as a lower
+/// bound.
 pub(super) fn latest<'e>(
     evidence: &Evidence<'e>,
     kind: Kind,
@@ -28,7 +29,8 @@ pub(super) fn latest<'e>(
     made.filter(|at| is_since(evidence, *at)).max()
 }
 
-/// Whether this is no earlier than the database itself, which may have had one of its name before it.
+/// Whether `at` is no earlier than the creation of the database. Anything earlier may belong to a
+/// previous database with the same name.
 pub(super) fn is_since(evidence: &Evidence<'_>, at: Timestamp) -> bool {
     instant(evidence.value(), CREATED).is_none_or(|created| created <= at)
 }

@@ -1,4 +1,4 @@
-//! CronJobs that make backups.
+//! CronJobs that take backups.
 
 use super::backup::Success;
 use super::part::backs_up;
@@ -8,32 +8,32 @@ use crate::inventory::lenient::{instant, list, text, truth};
 use crate::inventory::world::{World, namespace};
 use crate::object::Object;
 
-/// The annotation of a CronJob that backs up the databases it names, `namespace/name` each.
+/// Annotation on a CronJob that lists the databases it backs up, each as `namespace/name`.
 pub(super) const BACKS_UP: &str = "firebreak.dev/backs-up";
 
 /// The CronJobs that back up one database.
 pub(super) struct CronJobs<'c>(Vec<&'c Object>);
 
-/// What a chart's CronJob has to say to be of a database.
+/// Labels by which a Helm chart's CronJob is matched to a database.
 pub(super) struct Chart<'c> {
     pub(super) namespace: &'c str,
     pub(super) instance: &'c str,
-    /// The name of the chart, which tells its databases apart within a release.
+    /// Chart name, which distinguishes the databases of one release.
     pub(super) name: &'c str,
     pub(super) engine: &'c str,
-    /// Whether the database is the only one of its release, so that a CronJob without a name is
-    /// of it.
+    /// Whether this is the only database in its release. If so, a CronJob without a name label
+    /// matches too.
     pub(super) alone: bool,
 }
 
 impl<'c> CronJobs<'c> {
-    /// Those that say by the annotation that they back up a database of one of these names.
+    /// Returns the CronJobs whose annotation lists a database with one of `names`.
     pub(super) fn marked(world: &World<'c>, place: &str, names: &[&str]) -> Self {
         let says = |it: &&Object| self::names(it.annotation(BACKS_UP), place, names);
         Self(world.all(CRON_JOB).filter(says).collect())
     }
 
-    /// Adds those that its chart makes beside it.
+    /// Adds the backup CronJobs that the database's chart creates.
     pub(super) fn and_of(mut self, world: &World<'c>, chart: &Chart<'_>) -> Self {
         if chart.instance.is_empty() {
             return self;
@@ -46,14 +46,14 @@ impl<'c> CronJobs<'c> {
         self
     }
 
-    /// One of them that runs now.
+    /// Describes a CronJob that is currently running.
     pub(super) fn running(&self) -> Option<String> {
         let mut cron_jobs = self.0.iter();
         let running = cron_jobs.find(|it| !list(it.value(), "/status/active").is_empty())?;
         Some(format!("CronJob {} is running", running.reference().name))
     }
 
-    /// The schedules of those that are not suspended, with their zones.
+    /// Returns the schedule and time zone of each CronJob that is not suspended.
     pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
         let active = self
             .0
@@ -67,7 +67,7 @@ impl<'c> CronJobs<'c> {
         active.map(schedule).collect()
     }
 
-    /// The last success of each that ever had one.
+    /// Returns the last successful run of each CronJob that has one.
     pub(super) fn successes(&self) -> Vec<Success> {
         let success = |it: &&Object| {
             let at = instant(it.value(), "/status/lastSuccessfulTime")?;
@@ -89,7 +89,7 @@ impl<'c> CronJobs<'c> {
 }
 
 impl Chart<'_> {
-    /// Whether a CronJob is of the release and backs up this database of it.
+    /// Whether a CronJob belongs to the release and backs up this database.
     fn makes(&self, cron_job: &Object) -> bool {
         let label = |keys: &[&str]| keys.iter().find_map(|key| label(cron_job, key));
         let named = match label(&NAMES) {
@@ -101,13 +101,13 @@ impl Chart<'_> {
     }
 }
 
-/// Where a CronJob lies, and its name.
+/// Returns the namespace and name of a CronJob.
 pub(super) fn placed(cron_job: &Object) -> (String, String) {
     let name = cron_job.reference().name.clone();
     (namespace(cron_job).to_owned(), name)
 }
 
-/// Whether what an annotation says names a database by its namespace and one of these names.
+/// Whether an annotation value lists a database in namespace `ns` with one of `names`.
 pub(super) fn names(said: Option<&str>, place: &str, names: &[&str]) -> bool {
     let mut said = said.unwrap_or_default().split([',', ' ']);
     said.any(|said| {
@@ -116,7 +116,7 @@ pub(super) fn names(said: Option<&str>, place: &str, names: &[&str]) -> bool {
     })
 }
 
-/// A label of a CronJob, else of the pods it makes.
+/// Returns a label of a CronJob, falling back to its pod template.
 fn label<'o>(cron_job: &'o Object, key: &str) -> Option<&'o str> {
     const POD: &str = "/spec/jobTemplate/spec/template/metadata/labels";
     let of_pods = || cron_job.value().pointer(POD)?.get(key)?.as_str();

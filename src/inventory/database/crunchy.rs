@@ -1,4 +1,4 @@
-//! PostgresCluster of Crunchy Data: one leader and followers in instance sets, kept by Patroni.
+//! Crunchy Data PostgresCluster: one leader and its replicas in instance sets, managed by Patroni.
 
 use serde_json::Value;
 
@@ -28,14 +28,15 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-/// Where replication is configured.
+/// Pointer to the replication settings.
 pub(super) const PATRONI: &str = "/spec/patroni/dynamicConfiguration";
 pub(super) const PARAMETERS: &[&str] = &[
     "/spec/patroni/dynamicConfiguration/postgresql/parameters",
     "/spec/config/parameters",
 ];
 
-/// Percona's operator puts the same labels on its pods.
+/// Returns the cluster of a member. Percona's operator uses the same labels, so its pods are
+/// excluded.
 fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let name = instances::cluster_of(pod)?;
     (!percona_pg::has(world, pod, name)).then_some(name)
@@ -74,26 +75,28 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     }
     let resource = evidence.value();
     if condition(resource, "Progressing") == Some("False") {
-        return Some("its operator does not act: its condition Progressing is False".to_owned());
+        return Some(
+            "its operator is not reconciling: the Progressing condition is False".to_owned(),
+        );
     }
     let generation = count(resource, "/metadata/generation");
     if generation.is_some() && generation != count(resource, "/status/observedGeneration") {
-        return Some("its operator has not seen its current spec yet".to_owned());
+        return Some("its operator has not observed the current generation yet".to_owned());
     }
     let ready = reported(resource, "/readyReplicas");
     let size = evidence.size.max(reported(resource, "/replicas"));
     (ready < size).then(|| format!("{ready} of its {size} instances are ready"))
 }
 
-/// A number that the status tells of each instance set, in all.
+/// Sums a status field over all instance sets.
 fn reported(resource: &Value, pointer: &str) -> u32 {
     let sets = list(resource, "/status/instances").iter();
     let numbers = sets.filter_map(|it| count(it, pointer));
     numbers.fold(0, u32::saturating_add)
 }
 
-/// What an annotation asks for, the field that has to agree, and where the status repeats the
-/// annotation once it was seen.
+/// Operations requested by annotation: the annotation, the spec field that must enable it, the
+/// status field that echoes the annotation once observed, and a description.
 const REQUESTS: &[(&str, &str, &str, &str)] = &[
     (
         "postgres-operator.crunchydata.com/pgbackrest-restore",
@@ -122,7 +125,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
         let agreed =
             is_set(resource, agreed) && resource.pointer(agreed) != Some(&Value::Bool(false));
         let waits = agreed && !request.is_empty() && text(resource, seen) != request;
-        waits.then(|| format!("{what} \"{request}\" has not begun"))
+        waits.then(|| format!("{what} \"{request}\" has not started"))
     };
     let updated = reported(resource, "/updatedReplicas");
     let updating = updated < reported(resource, "/replicas");

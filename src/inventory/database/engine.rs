@@ -1,20 +1,21 @@
-//! Database engines, and what gives them away.
+//! Database engines, and the names, images and ports that identify them.
 
 use std::collections::BTreeSet;
 
-/// How the members of a database hold together.
+/// Replication model of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Way {
-    /// One is written to and the others follow it; nothing of the engine's own promotes one.
+    /// One member takes writes and the others replicate from it. The engine has no built-in
+    /// failover.
     Follow,
-    /// A majority decides who is written to, or lets every member be.
+    /// A majority elects the primary, or lets every member take writes.
     Vote,
-    /// Every piece of data is on a few of the members, nobody knows on which, and a majority of
-    /// those few must stay.
+    /// Each piece of data is replicated to an unknown subset of the members, and a majority of that
+    /// subset must remain.
     Spread,
 }
 
-/// What charts and images call an engine, and what we call it.
+/// Chart and image names, and the engine that each stands for.
 const NAMES: &[(&str, &str)] = &[
     ("cassandra", "cassandra"),
     ("chroma", "chroma"),
@@ -77,11 +78,11 @@ const NAMES: &[(&str, &str)] = &[
     ("zookeeper", "zookeeper"),
 ];
 
-/// Those that decide for Redis or Valkey who is written to.
+/// Engine name of Sentinels, which elect the primary of Redis or Valkey.
 pub(super) const SENTINEL: &str = "redis-sentinel";
 const KEEPER: &str = "clickhouse-keeper";
 
-/// The ports that engines listen at.
+/// Default ports of engines.
 const PORTS: &[(u32, &str)] = &[
     (2379, "etcd"),
     (3306, "mysql"),
@@ -93,7 +94,7 @@ const PORTS: &[(u32, &str)] = &[
     (33060, "mysql"),
 ];
 
-/// How engines hold together. All others vote, and so do those we do not know.
+/// Replication model by engine. All other engines, including unrecognised ones, use consensus.
 const WAYS: &[(&str, Way)] = &[
     ("cassandra", Way::Spread),
     ("cockroachdb", Way::Spread),
@@ -114,45 +115,45 @@ const WAYS: &[(&str, Way)] = &[
     ("vitess", Way::Spread),
 ];
 
-/// Every engine that is recognised without an operator.
+/// Returns all engines that are recognised without an operator.
 #[must_use]
 pub fn engines() -> Vec<&'static str> {
     let engines: BTreeSet<&'static str> = NAMES.iter().map(|(_, engine)| *engine).collect();
     engines.into_iter().collect()
 }
 
-/// The engine that a label's value names.
+/// Returns the engine that a label value names.
 pub(super) fn by_name(name: &str) -> Option<&'static str> {
     let row = NAMES.iter().find(|row| row.0 == name);
     let percona = || name.starts_with("percona-").then_some("percona");
     row.map(|row| row.1).or_else(percona)
 }
 
-/// The engine of a chart, written with its version.
+/// Returns the engine of a chart, whose name may end in a version.
 pub(super) fn by_chart(chart: &str) -> Option<&'static str> {
     let version = |(_, rest): &(&str, &str)| rest.starts_with(|it: char| it.is_ascii_digit());
     let name = chart.rsplit_once('-').filter(version).map(|it| it.0);
     by_name(name.unwrap_or(chart))
 }
 
-/// The engine that listens at a port.
+/// Returns the engine that listens on `port` by default.
 pub(super) fn by_port(port: u32) -> Option<&'static str> {
     PORTS.iter().find(|row| row.0 == port).map(|row| row.1)
 }
 
-/// The engine in an image.
+/// Returns the engine of a container image.
 pub(super) fn by_image(image: &str) -> Option<&'static str> {
     by_chart(basename(image))
 }
 
-/// The name of an image, without its registry and its tag.
+/// Returns the name of an image without its registry and tag.
 pub(super) fn basename(image: &str) -> &str {
     let image = image.split('@').next().unwrap_or_default();
     let name = image.rsplit('/').next().unwrap_or_default();
     name.split(':').next().unwrap_or_default()
 }
 
-/// How the members of an engine hold together.
+/// Returns the replication model of an engine.
 pub(super) fn way(engine: &str) -> Way {
     let row = WAYS.iter().find(|row| row.0 == engine);
     row.map_or(Way::Vote, |row| row.1)

@@ -1,4 +1,4 @@
-//! What an inventory holds of one database, and what every family asks of it.
+//! The inventory's data on one database, with the lookups that all families share.
 
 use serde_json::Value;
 
@@ -8,60 +8,60 @@ use crate::inventory::world::World;
 use crate::inventory::{Origin, Owner, Pod, PodId, narrow};
 use crate::object::Object;
 
-/// What an inventory holds of one database.
+/// The objects and pods in the inventory that belong to one database.
 pub(super) struct Evidence<'e> {
     pub(super) world: &'e World<'e>,
     pub(super) pods: &'e [Pod],
     pub(super) namespace: &'e str,
     pub(super) name: &'e str,
-    /// The part of the resource it is, where the resource stands for several; else empty.
+    /// Name of the unit if the resource has several, otherwise empty.
     pub(super) unit: &'e str,
-    /// Its resource, where that is in the inventory.
+    /// The custom resource, if it is in the inventory.
     pub(super) resource: Option<&'e Object>,
     pub(super) members: Vec<PodId>,
-    /// How many members it should have.
+    /// Desired number of members.
     pub(super) size: u32,
 }
 
 impl<'e> Evidence<'e> {
-    /// The resource as it is written; null when it is not in the inventory.
+    /// Returns the custom resource as JSON, or null if it is not in the inventory.
     pub(super) fn value(&self) -> &'e Value {
         const ABSENT: &Value = &Value::Null;
         self.resource.map_or(ABSENT, Object::value)
     }
 
-    /// An annotation of the resource, empty when it has none.
+    /// Returns an annotation of the resource, or an empty string if it is not set.
     pub(super) fn annotation(&self, key: &str) -> &'e str {
         let found = self.resource.and_then(|it| it.annotation(key));
         found.unwrap_or_default()
     }
 
-    /// The members, with their ids.
+    /// Returns the members with their IDs.
     pub(super) fn members(&self) -> impl Iterator<Item = (PodId, &'e Pod)> {
         let pods = self.pods;
         let pod = move |id: &PodId| Some((*id, pods.get(id.0 as usize)?));
         self.members.iter().filter_map(pod)
     }
 
-    /// The members that fit.
+    /// Returns the members that satisfy `predicate`.
     pub(super) fn those(&self, fits: impl Fn(&Pod) -> bool) -> Vec<PodId> {
         let those = self.members().filter(|(_, pod)| fits(pod));
         those.map(|(id, _)| id).collect()
     }
 
-    /// How the database was recognised.
+    /// Describes how the database was recognised.
     pub(super) fn recognised_by(&self, labels: &str) -> String {
         match self.resource {
-            Some(_) => "its resource".to_owned(),
+            Some(_) => "its custom resource".to_owned(),
             None => format!("the labels {labels} of its pods"),
         }
     }
 
-    /// Why nothing can be said about its health: there is no resource, or no status yet. Of
-    /// manifests no status is expected.
+    /// Returns why the health of the database is unknown: its resource is missing, is being deleted
+    /// or has no status yet. Manifests are not expected to have a status.
     pub(super) fn unknown(&self) -> Option<String> {
         let Some(resource) = self.resource else {
-            return Some("its resource is not in the inventory".to_owned());
+            return Some("its custom resource is not in the inventory".to_owned());
         };
         if resource.is_leaving() {
             return Some("it is being deleted".to_owned());
@@ -69,22 +69,25 @@ impl<'e> Evidence<'e> {
         (self.is_recorded() && !self.has_status()).then(|| "it has no status yet".to_owned())
     }
 
-    /// Whether it has a status. Without one, it is [`unknown`](Self::unknown) or assumed healthy.
+    /// Whether the resource has a status. Without one, its health is
+    /// [unknown](Self::unknown_health) or it is assumed healthy.
     pub(super) fn has_status(&self) -> bool {
         is_set(self.value(), "/status")
     }
 
-    /// Members that vote: those asked for, and those still there when it is being made smaller.
+    /// Returns the number of voting members: the desired count, or the actual count during a
+    /// scale-down.
     pub(super) fn votes(&self) -> u32 {
         self.size.max(narrow(self.members.len()))
     }
 
-    /// Whether it is of a cluster, where a status is what there is, and not of manifests.
+    /// Whether the inventory comes from a cluster, where objects have a status, and not from
+    /// manifests.
     pub(super) fn is_recorded(&self) -> bool {
         self.world.origin == Origin::Recorded
     }
 
-    /// That pods of this StatefulSet wait for its newest revision.
+    /// Describes an unfinished rollout of the StatefulSet `set`.
     pub(super) fn rollout(&self, set: &str) -> Option<String> {
         let owner = Owner::app("StatefulSet", set);
         let found = self.world.workload(self.namespace, &owner)?;
@@ -94,7 +97,7 @@ impl<'e> Evidence<'e> {
         ))
     }
 
-    /// The objects of a kind in its namespace that name it at `pointer`.
+    /// Returns the objects of `kind` in the database's namespace whose field at `pointer` names it.
     pub(super) fn naming(&self, kind: Kind, pointer: &str) -> impl Iterator<Item = &'e Object> {
         let objects = self.world.within(kind, self.namespace);
         objects.filter(move |object| text(object.value(), pointer) == self.name)

@@ -1,4 +1,4 @@
-//! How the databases of one operator are recognised and understood.
+//! The interface through which an operator's databases are detected and read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,34 +14,35 @@ use crate::inventory::world::{World, namespace};
 use crate::inventory::{Database, Group, Pod, PodId, Writer};
 use crate::object::Object;
 
-/// The databases of one operator.
+/// Support for the databases of one operator.
 pub(super) struct Family {
-    /// API group and kind of the resource that stands for a database.
+    /// API group and kind of the custom resource that represents a database.
     pub(super) resource: Kind,
-    /// What was read of the operator.
+    /// Supported API and operator versions.
     pub(super) known: Known,
-    /// The name of the resource whose member a pod is; `None` for every other pod, such as a
-    /// proxy or a backup. The world tells apart operators that give their pods the same labels.
+    /// Returns the name of the resource that a pod is a member of, or `None` for any other pod,
+    /// such as a proxy or a backup. The world is needed to distinguish operators that use the same
+    /// pod labels.
     pub(super) member_of: for<'p> fn(&World<'_>, &'p Pod) -> Option<&'p str>,
-    /// How many members the resource asks for.
+    /// Returns the desired number of members.
     pub(super) size: fn(&Value) -> Option<u32>,
-    /// The units of a resource, where it stands for more than one.
+    /// How to split a resource into units, if it can have more than one.
     pub(super) units: Option<Units>,
-    /// What is known of the database.
+    /// Computes the state of the database.
     pub(super) database: fn(&Evidence<'_>) -> Database,
-    /// The pods the operator would make, members and others.
+    /// Returns the pods that the operator would create, including non-members.
     pub(super) expand: fn(&Object) -> Vec<Pod>,
 }
 
-/// The parts of a resource that elect a writer and lose quorum each on its own.
+/// Splits a resource into units, each with its own primary and quorum.
 pub(super) struct Units {
-    /// Every unit that the resource asks for, and how many members it should have.
+    /// Returns the name and desired size of each unit.
     pub(super) asked: fn(&Value) -> Vec<(String, u32)>,
-    /// The unit that a member is of.
+    /// Returns the unit that a member belongs to.
     pub(super) of: fn(&Pod) -> String,
 }
 
-/// Namespace and name of a resource, and the unit.
+/// Namespace, resource name and unit.
 type Key<'k> = (&'k str, &'k str, String);
 
 impl Family {
@@ -66,13 +67,13 @@ impl Family {
             .collect()
     }
 
-    /// The resources, but for those that another database made for itself.
+    /// Returns the family's resources, excluding those controlled by another database resource.
     pub(super) fn resources<'w>(&self, world: &World<'w>) -> impl Iterator<Item = &'w Object> {
         world.all(self.resource).filter(|it| !is_child(it))
     }
 
-    /// The pods the operator would make; no members of a database that has recorded ones, whose
-    /// names and owners the operator draws.
+    /// Returns the pods that the operator would create. If a database has recorded members, none
+    /// are assumed for it, because the operator generates their names and owners.
     pub(super) fn assumed(&self, world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
         let recorded = recorded
             .iter()
@@ -86,12 +87,12 @@ impl Family {
         made.filter(missing).collect()
     }
 
-    /// Namespace and name of the resource whose member a pod is.
+    /// Returns the namespace and name of the resource that a pod is a member of.
     fn database_of<'p>(&self, world: &World<'_>, pod: &'p Pod) -> Option<(&'p str, &'p str)> {
         Some((&pod.namespace, (self.member_of)(world, pod)?))
     }
 
-    /// The units of a resource; one without a name where it is a single database.
+    /// Returns the unit names of a resource, or one empty name if it is a single database.
     fn units(&self, object: &Object) -> Vec<String> {
         let Some(units) = &self.units else {
             return vec![String::new()];
@@ -100,7 +101,7 @@ impl Family {
         asked.map(|(unit, _)| unit).collect()
     }
 
-    /// How many members a unit of a resource should have.
+    /// Returns the desired number of members of a unit.
     fn size(&self, resource: &Value, unit: &str) -> Option<u32> {
         let Some(units) = &self.units else {
             return (self.size)(resource);
@@ -151,7 +152,7 @@ impl Family {
     }
 }
 
-/// Whether the resource of another database controls this one.
+/// Whether `object` is controlled by another database resource.
 fn is_child(object: &Object) -> bool {
     let Some(parent) = controller(object) else {
         return false;
@@ -160,7 +161,8 @@ fn is_child(object: &Object) -> bool {
     families.any(|family| parent.resource() == family.resource)
 }
 
-/// An operator we have not read may tell its writer in other words.
+/// Records `doubt` and marks the primary as unknown, because an unsupported operator version may
+/// report it differently.
 fn distrust(database: &mut Database, doubt: String) {
     if let Writer::Known(writers) = &database.writer {
         let probable = writers.first().copied();

@@ -45,11 +45,11 @@ const INSTANCE_TYPE: &str = "mysql.oracle.com/instance-type";
 const READ_REPLICA: &str = "mysql.oracle.com/read-replica";
 const MEMBERSHIP: &str = "mysql.oracle.com/membership-info";
 
-/// States of a group that has a primary, and elects another when it is lost.
+/// States in which the group has a primary and can elect a new one.
 const SERVING: &[&str] = &["ONLINE", "ONLINE_PARTIAL"];
 
-/// Read replicas have every label that members have, and one more. Clusters of old operators have
-/// no label that tells the type.
+/// Returns the cluster of a voting member. Read replicas have all the labels of members, plus one.
+/// Clusters of old operator versions have no instance type label.
 fn member_of(pod: &Pod) -> Option<&str> {
     let server = pod.label("component") == "mysqld" && pod.label("tier") == "mysql";
     let voting = ["group-member", ""].contains(&pod.label(INSTANCE_TYPE));
@@ -58,7 +58,7 @@ fn member_of(pod: &Pod) -> Option<&str> {
     (server && voting && !of_job && !name.is_empty()).then_some(name)
 }
 
-/// Whether a pod is a read replica, which neither votes nor is ever elected.
+/// Whether a pod is a read replica, which does not vote and is never elected.
 pub(super) fn is_beside(pod: &Pod) -> bool {
     pod.label(INSTANCE_TYPE) == "read-replica"
 }
@@ -86,9 +86,9 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// The primary by its label. The label is there only while the member is online, and the operator
-/// may be late: on a member that does not serve it tells nothing any more. Then the record that
-/// the member keeps of itself may; else every member may have been elected.
+/// Determines the primary from its label. The label is set only while the member is online and the
+/// operator may lag, so it is not trusted on an unhealthy member. Without a label, the member's own
+/// membership annotation is used. Failing that, any member may have been elected.
 fn writer(evidence: &Evidence<'_>) -> Writer {
     let labelled = evidence.those(|pod| pod.label(ROLE) == "PRIMARY");
     let serves = |pod: &Pod| pod.healthy && pod.label(ROLE) == "PRIMARY";
@@ -106,7 +106,7 @@ fn writer(evidence: &Evidence<'_>) -> Writer {
     Writer::Untold { probable }
 }
 
-/// The role and the state that a member keeps a record of.
+/// Returns the role and state from a member's membership annotation.
 fn membership(pod: &Pod) -> (String, String) {
     let written = pod.annotations.get(MEMBERSHIP);
     let read = written.and_then(|it| serde_json::from_str::<Value>(it).ok());
@@ -115,7 +115,7 @@ fn membership(pod: &Pod) -> (String, String) {
     (word("/role"), word("/status"))
 }
 
-/// Members that are online as secondaries, while the group is able to elect one of them.
+/// Returns the online secondaries, provided that the group can elect one of them.
 fn standbys(evidence: &Evidence<'_>) -> Vec<PodId> {
     if evidence.has_status() && !SERVING.contains(&state(evidence)) {
         return Vec::new();
@@ -140,7 +140,7 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     (online < size).then(|| format!("{online} of its {size} instances are online"))
 }
 
-/// The schedules that are not switched off. A CronJob of theirs only asks for a backup.
+/// Returns the enabled backup schedules. Their CronJobs only request a backup.
 fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     let schedules = list(resource, "/spec/backupSchedules").iter();
     let enabled = schedules.filter(|it| it.pointer("/enabled") != Some(&Value::Bool(false)));
@@ -152,11 +152,11 @@ fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     enabled.map(schedule).collect()
 }
 
-/// The pods of a part of a cluster: of its servers, of its routers, of a set of read replicas.
+/// A component of a cluster: its servers, its routers or a set of read replicas.
 struct Part<'p> {
     owner: Owner,
     size: u32,
-    /// What the resource says of this part.
+    /// The component's section of the spec.
     spec: &'p Value,
     labels: Vec<(&'static str, String)>,
     containers: &'static [&'static str],

@@ -1,5 +1,5 @@
-//! Whether a dump of an InnoDBCluster was ever restored: into another one, which names the place of the
-//! dump that it begins with.
+//! Detects restores of InnoDBCluster dumps. A restore creates another InnoDBCluster, which names
+//! the location of the dump that it is initialized from.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -12,7 +12,8 @@ use crate::inventory::lenient::{instant, list, text};
 use crate::inventory::world::namespace;
 use crate::object::Object;
 
-/// What dumps are stored in, by its key; what names the place there; whether it is a place of the namespace.
+/// Dump storage types: the key, the field that names the bucket or volume, and whether that name is
+/// namespaced.
 const STORAGES: &[(&str, &str, bool)] = &[
     ("s3", "bucketName", false),
     ("ociObjectStorage", "bucketName", false),
@@ -20,19 +21,19 @@ const STORAGES: &[(&str, &str, bool)] = &[
     ("persistentVolumeClaim", "claimName", true),
 ];
 
-/// Where one dump is.
+/// Location of a dump.
 #[derive(PartialEq)]
 struct Place<'p> {
     storage: &'static str,
     namespace: &'p str,
     endpoint: &'p str,
     bucket: &'p str,
-    /// The way to it in the storage, without what is empty.
+    /// Non-empty path segments within the storage.
     path: Vec<&'p str>,
 }
 
-/// When a dump of this database was last loaded into another one that is online. A `clone` copies a server that
-/// runs, and says nothing of backups.
+/// Returns when a dump of this database was last loaded into another one that is online. A `clone`
+/// copies a running server, so it proves nothing about backups.
 pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = dumps(evidence);
     latest(evidence, INNODB_CLUSTER, |it| {
@@ -41,7 +42,7 @@ pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     })
 }
 
-/// The dumps of this database that are finished, by where they are.
+/// Returns the locations of this database's completed dumps.
 fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<Place<'e>> {
     let backups = evidence.naming(BACKUPS.kind, BACKUPS.of);
     let place = |it: &'e Object| {
@@ -56,7 +57,7 @@ fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<Place<'e>> {
     backups.filter_map(place).collect()
 }
 
-/// What a backup was told to do: by itself, or by its name among what the database says.
+/// Returns the profile of a backup: inline, or by name from the database's `backupProfiles`.
 fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
     let name = text(backup, "/spec/backupProfileName");
     let own = backup.pointer("/spec/backupProfile");
@@ -65,14 +66,14 @@ fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> 
         .or_else(|| known.find(|it| !name.is_empty() && text(it, "/name") == name))
 }
 
-/// The dump that a database begins with.
+/// Returns the location of the dump that a database is initialized from.
 fn loaded(copy: &Object) -> Option<Place<'_>> {
     let dump = copy.value().pointer("/spec/initDB/dump")?;
     Place::of(dump.get("storage")?, namespace(copy), text(dump, "/path"))
 }
 
 impl<'p> Place<'p> {
-    /// The place of a dump in a storage, below its prefix.
+    /// Returns the location of `subpath` under the prefix of `storage`.
     fn of(storage: &'p Value, place: &'p str, below: &'p str) -> Option<Self> {
         let mut known = STORAGES.iter();
         let (found, (key, field, here)) =

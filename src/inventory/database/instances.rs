@@ -1,5 +1,5 @@
-//! The pods that the Crunchy operator makes of a resource, and Percona's, which grew from it:
-//! instances, a host for repositories, proxies.
+//! Assumed pods of the Crunchy operator and of Percona's, which is derived from it: instances, the
+//! repository host and proxies.
 
 use std::collections::BTreeMap;
 
@@ -23,33 +23,33 @@ const REPO_HOST: &str = "postgres-operator.crunchydata.com/pgbackrest-dedicated"
 
 const SETS: &str = "/spec/instances";
 
-/// The cluster whose data a pod holds. Proxies, hosts of repositories and jobs hold none.
+/// Returns the cluster whose data a pod holds. Proxies, repository hosts and jobs hold none.
 pub(super) fn cluster_of(pod: &Pod) -> Option<&str> {
     let name = pod.label(CLUSTER);
     (pod.label(DATA) == "postgres" && !name.is_empty()).then_some(name)
 }
 
-/// How many instances all sets ask for; one each that does not say.
+/// Returns the desired number of instances over all sets. The default is one per set.
 pub(super) fn size(resource: &Value) -> Option<u32> {
     let sets = list(resource, SETS);
     let sizes = sets.iter().map(|it| count(it, "/replicas").unwrap_or(1));
     (!sets.is_empty()).then(|| sizes.fold(0, u32::saturating_add))
 }
 
-/// What the two operators do each in its own way.
+/// The differences between the two operators.
 pub(super) struct Ways {
-    /// What the role label calls the leader.
+    /// Value of the role label on the leader.
     pub(super) leader: &'static str,
-    /// Labels of its own on the pods of a component.
+    /// Returns the operator-specific pod labels of a component.
     pub(super) labels: fn(&Object, &str) -> Vec<(&'static str, String)>,
-    /// Whether there is a host for repositories.
+    /// Whether the resource has a repository host.
     pub(super) repo_host: fn(&Value) -> bool,
-    /// How many proxies it makes of a resource that does not say.
+    /// Returns the default number of proxies.
     pub(super) proxies: fn(&Value) -> u32,
 }
 
 impl Ways {
-    /// Every pod the operator would make.
+    /// Returns all pods that the operator would create.
     pub(super) fn expand(&self, object: &Object) -> Vec<Pod> {
         let mut pods = self.instances(object);
         if (self.repo_host)(object.value()) {
@@ -59,7 +59,7 @@ impl Ways {
         pods
     }
 
-    /// Each instance is a StatefulSet of one pod. The first one leads.
+    /// Returns the instance pods, each in its own StatefulSet. The first is the leader.
     fn instances(&self, object: &Object) -> Vec<Pod> {
         let sets = list(object.value(), SETS).iter().zip(0_u32..);
         let all = sets.flat_map(|(set, at)| {
@@ -106,7 +106,7 @@ impl Ways {
         self.alone(object, name, &part)
     }
 
-    /// The only pod of a StatefulSet.
+    /// Returns the pod of a single-replica StatefulSet.
     fn alone(&self, object: &Object, name: String, part: &Part<'_>) -> Pod {
         let template = self.template(object, part);
         let pod = format!("{name}-0");
@@ -175,7 +175,7 @@ impl Ways {
     }
 }
 
-/// A part of a cluster, as far as its pods differ from those of other parts.
+/// The pod settings that differ between the components of a cluster.
 struct Part<'p> {
     component: &'p str,
     metadata: Option<&'p Value>,

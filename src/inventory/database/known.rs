@@ -1,39 +1,38 @@
-//! Which releases of an operator were read. What a newer one writes may mean something else.
+//! Supported operator versions. The labels and status of a newer version may have a different
+//! meaning.
 
 use serde_json::Value;
 
 use super::evidence::Evidence;
 
-/// What was read of an operator.
+/// Versions of an operator that firebreak supports.
 pub(super) struct Known {
-    /// The versions of the API that the resource is served under.
+    /// Supported API versions of the custom resource.
     pub(super) api: &'static [&'static str],
-    /// Where the operator tells its own version, or the one whose ways it follows.
+    /// Where the operator reports its own version, or the version whose behaviour it follows.
     pub(super) told: &'static [Told],
-    /// The newest release, major and minor.
+    /// Newest supported release, as major and minor version.
     pub(super) newest: (u32, u32),
 }
 
-/// Where a version is told.
+/// Where an operator reports its version.
 pub(super) enum Told {
-    /// In the resource, a JSON pointer.
+    /// A field of the resource, as a JSON pointer.
     Field(&'static str),
-    /// By a label of the members.
+    /// A label on the members.
     Label(&'static str),
-    /// By an annotation of the members.
+    /// An annotation on the members.
     Annotation(&'static str),
 }
 
 impl Known {
-    /// Why what the operator writes may mean something else than we know, a phrase. No word about
-    /// its version is no doubt.
+    /// Returns why the operator version is unsupported, as a phrase. A missing version counts as
+    /// supported.
     pub(super) fn doubt(&self, evidence: &Evidence<'_>) -> Option<String> {
         let served = evidence.resource.map(|it| it.reference().version.as_str());
         let strange = served.filter(|version| !self.api.contains(version));
         if let Some(version) = strange {
-            return Some(format!(
-                "its API version is \"{version}\", which is not known"
-            ));
+            return Some(format!("its API version \"{version}\" is not supported"));
         }
         let told = self.told.iter().flat_map(|place| place.versions(evidence));
         let mut doubts = told.filter_map(|(place, version)| self.too_new(&place, version));
@@ -46,15 +45,17 @@ impl Known {
             _ if told.is_empty() => None,
             Some(release) if release <= self.newest => None,
             Some(_) => Some(format!(
-                "its {place} is \"{told}\", newer than the {major}.{minor} we know"
+                "its {place} is \"{told}\", but the newest supported version is {major}.{minor}"
             )),
-            None => Some(format!("its {place} is \"{told}\", which is no version")),
+            None => Some(format!(
+                "its {place} is \"{told}\", which is not a valid version"
+            )),
         }
     }
 }
 
 impl Told {
-    /// What stands there, and how the place is called.
+    /// Returns each version string found, with a description of its source.
     fn versions<'e>(&self, evidence: &Evidence<'e>) -> Vec<(String, &'e str)> {
         let members = evidence.members();
         match *self {
@@ -75,13 +76,14 @@ impl Told {
     }
 }
 
-/// A version that is no text is no version.
+/// Returns a version field as a string. Any other non-null value gives a string that does not parse
+/// as a version.
 fn word(value: &Value) -> &str {
-    let untold = if value.is_null() { "" } else { "not a text" };
+    let untold = if value.is_null() { "" } else { "not a string" };
     value.as_str().unwrap_or(untold)
 }
 
-/// Major and minor of a version such as `1.19.0` or `v26.6.0-rc.1`.
+/// Parses the major and minor number of a version such as `1.19.0` or `v26.6.0-rc.1`.
 pub(super) fn release(told: &str) -> Option<(u32, u32)> {
     let told = told.strip_prefix('v').unwrap_or(told);
     let mut parts = told.splitn(3, ['.', '-', '+']);

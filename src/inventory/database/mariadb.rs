@@ -1,4 +1,4 @@
-//! mariadb-operator: one server, a primary with replicas, or Galera.
+//! mariadb-operator: a standalone server, a primary with replicas, or Galera.
 
 use std::time::Duration;
 
@@ -32,9 +32,10 @@ pub(super) const ROLE: &str = "k8s.mariadb.com/role";
 pub(super) const GALERA: &str = "k8s.mariadb.com/galera";
 pub(super) const REPLICATION: &str = "k8s.mariadb.com/replication";
 
-/// Exporters and proxies have another name, but a chart labels its pods alike, and Jobs that
-/// restore a volume have every label of the member whose volume it is. So there has to be the
-/// resource, or the role on one of the pods: it is put on those that are ready.
+/// Returns the MariaDB that a pod is a member of. Exporters and proxies have a different name
+/// label, but Helm charts use the same labels, and a Job that restores a volume has all the labels
+/// of that volume's member. So either the resource must exist, or one of the pods must have the
+/// role label, which is set on ready pods.
 fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let of_job = pod.owner.as_ref().is_some_and(|it| it.kind == "Job");
     let name = pod.label(INSTANCE);
@@ -50,13 +51,13 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     told.then_some(name)
 }
 
-/// How the members keep the same data.
+/// Replication topology of a MariaDB.
 #[derive(Clone, Copy, PartialEq)]
 enum Topology {
     Standalone,
     Replication,
     Galera,
-    /// There is no resource, and the pods do not say.
+    /// The resource is missing and the pods have no topology annotation.
     Untold,
 }
 
@@ -104,8 +105,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// Who writes. The label is put on ready pods only and may be late, so that where the label and
-/// the status disagree both count.
+/// Determines the primary. The label is set only on ready pods and may lag, so if label and status
+/// disagree, both pods count.
 fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
     let named = named(evidence);
     let primary =
@@ -113,7 +114,7 @@ fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
     let primaries = evidence.those(primary);
     let first = || evidence.members().min_by_key(|(_, pod)| ordinal(pod));
     let probable = primaries.first().copied().or(first().map(|(id, _)| id));
-    // A primary whose pod is not there is about to be followed by another member.
+    // If the pod of a named primary is missing, another member is about to take over.
     let present = |name: &String| evidence.members().any(|(_, pod)| pod.name == *name);
     match topology {
         Topology::Galera => Writer::Any { probable },
@@ -125,8 +126,8 @@ fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
     }
 }
 
-/// The names of the pods that the resource, or the proxy that owns its failover, calls the
-/// primary or means to make it.
+/// Returns the names of the pods that the resource, or the MaxScale that handles its failover,
+/// names as the current or target primary.
 fn named(evidence: &Evidence<'_>) -> Vec<String> {
     let resource = evidence.value();
     let current = text(resource, "/status/currentPrimary").to_owned();
@@ -145,11 +146,11 @@ fn named(evidence: &Evidence<'_>) -> Vec<String> {
     named
 }
 
-/// What takes part in failover beside the operator.
+/// A MaxScale proxy that takes part in failover, with its object if that is in the inventory.
 struct MaxScale<'e>(Option<&'e Object>);
 
 impl<'e> MaxScale<'e> {
-    /// The MaxScale that failover is left to, where it is.
+    /// Returns the MaxScale that failover is delegated to, if any.
     fn of(evidence: &Evidence<'e>) -> Option<Self> {
         let resource = evidence.value();
         let (name, place) = match text(resource, "/spec/maxScaleRef/name") {
@@ -170,8 +171,8 @@ impl<'e> MaxScale<'e> {
         self.0.map_or(ABSENT, Object::value)
     }
 
-    /// The pod of the server that it calls the primary. A server may have a name of its own; its
-    /// address begins with that of its pod.
+    /// Returns the pod name of MaxScale's primary server. A server may have a custom name, but its
+    /// address starts with the pod name.
     fn primary(&self) -> &'e str {
         let name = text(self.value(), "/status/primaryServer");
         let mut servers = list(self.value(), "/spec/servers").iter();
@@ -183,7 +184,7 @@ impl<'e> MaxScale<'e> {
         }
     }
 
-    /// Whether it promotes a replica when the primary is lost, as far as its resource says so.
+    /// Whether the MaxScale resource enables automatic failover.
     fn promotes(&self) -> bool {
         const YES: &[&str] = &["true", "safe", "on", "yes", "1"];
         let value = self.value();
@@ -193,7 +194,7 @@ impl<'e> MaxScale<'e> {
     }
 }
 
-/// Whether something promotes another member when the primary is lost.
+/// Whether another member is promoted automatically when the primary is lost.
 fn promotes(evidence: &Evidence<'_>, topology: Topology) -> bool {
     let resource = evidence.value();
     let part = match topology {
@@ -210,8 +211,8 @@ fn promotes(evidence: &Evidence<'_>, topology: Topology) -> bool {
     evidence.resource.is_some() && !off && !restoring && !is_suspended(resource)
 }
 
-/// Members that would be promoted: of replicas, those that replicate and do not lag too far behind
-/// for the operator.
+/// Returns the members eligible for promotion. A replica must be replicating and within the
+/// operator's lag limit.
 fn standbys(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Vec<PodId> {
     if !promotes(evidence, topology) {
         return Vec::new();
@@ -240,7 +241,7 @@ fn leads(writer: &Writer, id: PodId) -> bool {
 
 const SECONDS_BEHIND: &str = "/secondsBehindMaster";
 
-/// What the status says of the replication of a member; null when it says nothing.
+/// Returns the replication status of a member, or null if there is none.
 fn replica<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
     const NOTHING: &Value = &Value::Null;
     let replicas = resource.pointer("/status/replication/replicas");
@@ -249,13 +250,13 @@ fn replica<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
         .unwrap_or(NOTHING)
 }
 
-/// Whether a replica fetches what the primary writes, and applies it.
+/// Whether both the IO and the SQL thread of a replica are running.
 fn runs(replica: &Value) -> bool {
     truth(replica, "/slaveIORunning") && truth(replica, "/slaveSQLRunning")
 }
 
-/// How far the replica that is the furthest behind is. A single server has none; a replica that
-/// does not say how far leaves it unknown.
+/// Returns the highest replica lag. It is zero for a standalone server, and unknown if any replica
+/// does not report it.
 fn lag(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Option<Duration> {
     match topology {
         Topology::Galera | Topology::Untold => return None,
@@ -274,7 +275,7 @@ fn is_suspended(resource: &Value) -> bool {
     truth(resource, "/spec/suspend") || told
 }
 
-/// Whether it is not ready for this reason.
+/// Whether the resource has a Ready condition that is not True, with this reason.
 fn is_reason(resource: &Value, reason: &str) -> bool {
     let mut conditions = list(resource, "/status/conditions").iter();
     conditions.any(|it| {
@@ -287,10 +288,10 @@ fn is_reason(resource: &Value, reason: &str) -> bool {
 fn not_ready(resource: &Value) -> String {
     let mut conditions = list(resource, "/status/conditions").iter();
     let Some(ready) = conditions.find(|it| text(it, "/type") == "Ready") else {
-        return "its condition Ready is not set".to_owned();
+        return "its Ready condition is not set".to_owned();
     };
     let (status, reason) = (text(ready, "/status"), text(ready, "/reason"));
-    format!("its condition Ready is {status} ({reason})")
+    format!("its Ready condition is {status} ({reason})")
 }
 
 fn unhealthy(evidence: &Evidence<'_>, writer: &Writer) -> Option<String> {
@@ -300,23 +301,23 @@ fn unhealthy(evidence: &Evidence<'_>, writer: &Writer) -> Option<String> {
     let resource = evidence.value();
     let since = text(resource, "/status/currentPrimaryFailingSince");
     if !since.is_empty() {
-        return Some(format!("its primary fails since {since}"));
+        return Some(format!("its primary has been failing since {since}"));
     }
     if condition(resource, "Ready") != Some("True") {
         return Some(not_ready(resource));
     }
     if condition(resource, "GaleraReady") == Some("False") {
-        return Some("its condition GaleraReady is False".to_owned());
+        return Some("its GaleraReady condition is False".to_owned());
     }
     let stopped = |(id, pod): &(PodId, &Pod)| {
         let replica = replica(resource, pod);
         !leads(writer, *id) && !replica.is_null() && !runs(replica)
     };
     let (_, pod) = evidence.members().find(stopped)?;
-    Some(format!("{} does not replicate", pod.name))
+    Some(format!("{} is not replicating", pod.name))
 }
 
-/// Conditions that are False while the operator is at work, and what that work is.
+/// Conditions that are False during an operation, each with a description.
 const UNDER_WAY: &[(&str, &str)] = &[
     ("PrimarySwitched", "its primary is being switched"),
     ("ReplicaRecovered", "a replica is being recovered"),
@@ -326,7 +327,8 @@ const UNDER_WAY: &[(&str, &str)] = &[
     ("Initialized", "it is being initialized"),
 ];
 
-/// Reasons for which it is not ready, or conditions that are True meanwhile.
+/// Operations reported as a reason of the Ready condition or as a condition that is True, each with
+/// a description.
 const WORK: &[(&str, &str)] = &[
     ("Maintenance", "it is in maintenance"),
     ("Cordoned", "it is cordoned"),
@@ -335,7 +337,7 @@ const WORK: &[(&str, &str)] = &[
     ("Updating", "it is being updated"),
 ];
 
-/// What its user may have switched on.
+/// Flags under `spec.maintenance` that a user may set, each with a description.
 const HELD: &[(&str, &str)] = &[
     ("enabled", "it is in maintenance"),
     ("cordon", "it is cordoned"),

@@ -1,5 +1,5 @@
-//! When a MariaDB was last backed up. The status of a backup says "complete" of one that failed,
-//! so what counts is what the backup left behind: Jobs, CronJobs, snapshots of volumes.
+//! Backup state of a MariaDB. A backup's status reports "complete" even if it failed, so success is
+//! determined from the objects that the backup created: Jobs, CronJobs and VolumeSnapshots.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -21,7 +21,7 @@ const LOGICAL: Kind = MARIADB_BACKUP;
 const RESTORE: Kind = MARIADB_RESTORE;
 const KINDS: [Kind; 2] = [PHYSICAL, LOGICAL];
 
-/// What a backup makes, where a success stands, and since when.
+/// Kinds that a backup creates, each with the pointer to its time of success.
 const TRACES: [(Kind, &str); 3] = [
     (JOB, "/status/completionTime"),
     (CRON_JOB, "/status/lastSuccessfulTime"),
@@ -30,7 +30,7 @@ const TRACES: [(Kind, &str); 3] = [
 
 const OF_PHYSICAL: &str = "physicalbackup.k8s.mariadb.com/name";
 
-/// The newest backup that is proved to have succeeded.
+/// Returns the newest backup that is known to have succeeded.
 pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
     let all = backups(evidence).into_iter();
     let (partial, objects): (Vec<&Object>, Vec<&Object>) = all.partition(|it| is_partial(it));
@@ -46,7 +46,7 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
     let unproved = || {
         let unproved = objects.iter().find(|it| is_unproved(evidence, it))?;
         Some(Backup::Unknown(format!(
-            "{} ran, and nothing of what it made is in the inventory",
+            "{} ran, but none of the objects that it created is in the inventory",
             named(unproved)
         )))
     };
@@ -55,7 +55,7 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
         let chosen =
             partial.find(|it| traces(evidence, it).any(|(made, at)| succeeded(made, at)))?;
         Some(Backup::Unknown(format!(
-            "{} holds only the databases that it lists; one without spec.databases holds them all",
+            "{} covers only the databases that it lists; omit spec.databases to back up all of them",
             named(chosen)
         )))
     };
@@ -64,12 +64,12 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
     told.unwrap_or(known)
 }
 
-/// Whether a backup is told which databases it holds. Nothing tells whether these are all there are.
+/// Whether a backup lists specific databases. There is no way to check that the list is complete.
 fn is_partial(backup: &Object) -> bool {
     !list(backup.value(), "/spec/databases").is_empty()
 }
 
-/// The backups of this database. What they refer to may be of another kind, or in another
+/// Returns the backups of this database. A `mariaDbRef` may point to another kind or another
 /// namespace.
 fn backups<'e>(evidence: &Evidence<'e>) -> Vec<&'e Object> {
     let all = KINDS.iter().flat_map(|kind| referring(evidence, *kind));
@@ -93,7 +93,7 @@ fn referring<'e>(
     })
 }
 
-/// What a backup left behind.
+/// Returns the objects that a backup created, each with the pointer to its time of success.
 fn traces<'e>(
     evidence: &Evidence<'e>,
     backup: &'e Object,
@@ -118,7 +118,7 @@ fn traces<'e>(
     })
 }
 
-/// Whether a Job may be what a backup left behind.
+/// Whether a Job may have been created by a backup.
 pub(in crate::inventory) fn is_trace(object: &Object) -> bool {
     let owned = controller(object).is_some_and(|it| it.api_group == LOGICAL.group());
     owned || object.label(OF_PHYSICAL).is_some()
@@ -142,7 +142,7 @@ fn succeeded(object: &Object, at: &str) -> bool {
     }
 }
 
-/// Whether a backup says that it ran, and left nothing that says how it ended.
+/// Whether a backup reports that it ran, but no object remains that shows the outcome.
 fn is_unproved<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     let value = backup.value();
     let ran =
@@ -150,8 +150,8 @@ fn is_unproved<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     ran && traces(evidence, backup).next().is_none()
 }
 
-/// The backup that the database was made from. It holds what the database held at first, however
-/// much older it is.
+/// Returns the backup that the database was bootstrapped from. It holds the database's initial
+/// data, so it counts even though it is older than the database.
 fn origin(evidence: &Evidence<'_>) -> Option<Success> {
     let from = evidence.value().pointer("/spec/bootstrapFrom")?;
     let snapshot = text(from, "/volumeSnapshotRef/name");
@@ -175,7 +175,7 @@ fn origin(evidence: &Evidence<'_>) -> Option<Success> {
     all.max_by_key(|it| it.at).filter(|_| !restored)
 }
 
-/// Restores that succeeded, but for the one that filled the database when it was made.
+/// Returns the successful restores, excluding the one that bootstrapped the database.
 fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
     let first = format!("{}-restore", evidence.name);
     let made_from = is_set(evidence.value(), "/spec/bootstrapFrom");
@@ -191,7 +191,7 @@ fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
     later.filter_map(success).collect()
 }
 
-/// When it was last restored, or one of its backups into another database.
+/// Returns when the database was last restored, in place or into another database.
 pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     latest(&restores(evidence)).max(copied(evidence))
 }
@@ -218,13 +218,13 @@ fn copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
     })
 }
 
-/// The condition that says that something ended, well or not.
+/// Returns the Complete condition if it is True, which it is after both success and failure.
 fn complete(value: &Value) -> Option<&Value> {
     let mut conditions = list(value, "/status/conditions").iter();
     conditions.find(|it| text(it, "/type") == "Complete" && text(it, "/status") == "True")
 }
 
-/// A backup or a restore that has begun, or is about to begin, and has not ended.
+/// Describes a backup or restore that is running or about to start.
 pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
     if evidence.world.origin == Origin::Manifests {
         return None;
@@ -237,13 +237,13 @@ pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
     }
     let mut restores = referring(evidence, RESTORE);
     if let Some(restore) = restores.find(|it| complete(it.value()).is_none()) {
-        return Some(format!("{} has not ended", named(restore)));
+        return Some(format!("{} has not finished", named(restore)));
     }
     if is_restoring(evidence.value()) {
-        return Some("the backup it is made from is not restored yet".to_owned());
+        return Some("its bootstrap backup has not been restored yet".to_owned());
     }
     let due = backups.iter().find(|it| is_due(evidence, it))?;
-    Some(format!("{} has not begun", named(due)))
+    Some(format!("{} has not started", named(due)))
 }
 
 fn is_restoring(resource: &Value) -> bool {
@@ -261,7 +261,7 @@ fn runs(object: &Object) -> bool {
     }
 }
 
-/// Whether a backup begins at once, because it never ran or is told to run now.
+/// Whether a backup is about to start, because it has never run or was requested on demand.
 fn is_due<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     let value = backup.value();
     let asked = text(value, "/spec/schedule/onDemand");
@@ -275,7 +275,8 @@ fn is_due<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     now || (fresh && !waits)
 }
 
-/// Whether the binary log is archived. Told to, but without anything archived yet, it is not.
+/// Whether the binary log is archived. In a cluster, enabling it is not enough: a log must have
+/// been archived already.
 pub(super) fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     let resource = evidence.resource?.value();
     let told = !text(resource, "/spec/pointInTimeRecoveryRef/name").is_empty();
@@ -285,7 +286,7 @@ pub(super) fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     Some(told && !failing && (archived || assumed))
 }
 
-/// The schedules of its backups that are not suspended.
+/// Returns the schedules of the backups that are not suspended.
 pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)> {
     let objects = backups(evidence).into_iter();
     let schedule = |object: &Object| {

@@ -1,4 +1,4 @@
-//! The pods that mariadb-operator would make.
+//! Assumed pods of mariadb-operator.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::inventory::world::{World, namespace};
 use crate::inventory::{Owner, Pod};
 use crate::object::Object;
 
-/// What is on the pods of one workload.
+/// Pod template of one workload.
 struct Template<'t> {
     labels: BTreeMap<String, String>,
     annotations: BTreeMap<String, String>,
@@ -41,7 +41,7 @@ impl Template<'_> {
     }
 }
 
-/// The members, and the exporter of metrics. A suspended one keeps the pods it has.
+/// Returns the members and the metrics exporter. A suspended MariaDB keeps its pods.
 pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let mut pods = members(object);
     pods.extend(exporter(object));
@@ -80,7 +80,8 @@ fn members(object: &Object) -> Vec<Pod> {
         .collect()
 }
 
-/// The server, the agent where several servers work together, and what the user put beside them.
+/// Returns the container names: the server, the agent (with Galera or replication) and the user's
+/// sidecars.
 fn containers(resource: &Value, together: bool) -> Vec<String> {
     let agent = together.then_some("agent");
     let sidecars = list(resource, "/spec/sidecarContainers").iter();
@@ -113,7 +114,8 @@ fn account<'o>(resource: &'o Value, name: &'o str) -> &'o str {
     }
 }
 
-/// What pods have from their resource, and their `own`, which the operator has the last word on.
+/// Returns the labels or annotations that pods inherit from the resource, overridden by the
+/// operator's `overrides`.
 fn inherited(resource: &Value, what: &str, own: &[(&str, &str)]) -> BTreeMap<String, String> {
     let mut found: BTreeMap<String, String> =
         map(resource, &format!("/spec/inheritMetadata/{what}"));
@@ -125,7 +127,7 @@ fn inherited(resource: &Value, what: &str, own: &[(&str, &str)]) -> BTreeMap<Str
     found
 }
 
-/// The pods of the MaxScales of a world, and their exporters. They are workloads, not members.
+/// Returns the pods of all MaxScales and their exporters. They form workloads and are not members.
 pub(super) fn proxies(world: &World<'_>) -> Vec<Pod> {
     let pods = |object: &Object| {
         let (resource, name) = (object.value(), object.reference().name.as_str());

@@ -1,9 +1,9 @@
-//! Databases: their members, who may be writing, what they need to serve, how they are.
+//! Database detection: members, primary, quorum, health and backups.
 //!
-//! One file a family of databases, one line each in [`FAMILIES`]. What no operator runs is
-//! recognised in `plain`.
+//! A family is the set of databases that one operator manages. Each has its own file and an entry
+//! in [`FAMILIES`]. Databases without an operator are detected in `plain`.
 
-// What is asked of every family, and by what it answers.
+// The interface that every family implements, and its inputs.
 mod family;
 mod known;
 mod evidence;
@@ -34,10 +34,10 @@ mod mariadb_backup;
 mod psmdb;
 mod replset;
 
-// What all operators of Percona write alike.
+// Code shared by all Percona operators.
 mod percona;
 
-// Databases that no operator runs.
+// Databases without an operator.
 mod plain;
 mod engine;
 mod program;
@@ -51,7 +51,7 @@ mod cron_job;
 mod restore_job;
 mod attest;
 
-// Backups and restores, whoever makes them.
+// Backups and restores, independent of the operator.
 mod backup;
 mod copy;
 mod snapshot;
@@ -75,7 +75,7 @@ pub(super) use program::Program;
 pub use role::ROLE_LABEL;
 pub(super) use role::says_writer;
 
-/// Every operator whose databases are understood.
+/// All supported operators.
 const FAMILIES: &[Family] = &[
     pxc::FAMILY,
     ps::FAMILY,
@@ -88,20 +88,20 @@ const FAMILIES: &[Family] = &[
     mariadb::FAMILY,
 ];
 
-/// What is known of the resource of one operator.
+/// Custom resource kind and supported versions of one operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FamilyKind {
     /// API group.
     pub group: &'static str,
     /// Kind.
     pub kind: &'static str,
-    /// The versions of its API that are known.
+    /// Supported API versions.
     pub api: &'static [&'static str],
-    /// The newest release of the operator that is known, major and minor.
+    /// Newest supported operator release, as major and minor version.
     pub newest: (u32, u32),
 }
 
-/// The resources of every operator whose databases are understood.
+/// Returns the custom resource kinds of all supported operators.
 pub fn families() -> impl Iterator<Item = FamilyKind> {
     FAMILIES.iter().map(|family| FamilyKind {
         group: family.resource.group(),
@@ -111,7 +111,7 @@ pub fn families() -> impl Iterator<Item = FamilyKind> {
     })
 }
 
-/// Every database, in no particular order.
+/// Returns all databases, in no particular order.
 pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
     let families = FAMILIES.iter();
     let mut groups: Vec<Group> = families.flat_map(|it| it.groups(world, pods)).collect();
@@ -126,7 +126,8 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
     groups
 }
 
-/// The pods that operators would make from the databases of a world, beside those recorded.
+/// Returns the pods that operators would create for the databases in `world`, in addition to the
+/// recorded ones.
 pub(super) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
     let families = FAMILIES.iter();
     let pods = families.flat_map(|family| family.assumed(world, recorded));
@@ -136,13 +137,14 @@ pub(super) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
     assumed
 }
 
-/// Whether a Job tells of the backups or restores of a database.
+/// Whether a Job is evidence of a database backup or restore.
 pub(super) fn is_trace(job: &Object) -> bool {
     mariadb_backup::is_trace(job) || restore_job::restores(job)
 }
 
-/// Whoever is called the writer and does not serve may have been followed already by one of those who take over. What calls
-/// him so is as old as the last who wrote it.
+/// Marks the primary as unknown if it is unhealthy while a standby is healthy. A failover may
+/// already have happened, and the label or status that names the primary is only as fresh as its
+/// last update.
 fn unless_followed(database: &mut Database, serves: impl Fn(PodId) -> bool) {
     let Writer::Known(writers) = &database.writer else {
         return;
@@ -154,7 +156,7 @@ fn unless_followed(database: &mut Database, serves: impl Fn(PodId) -> bool) {
     }
 }
 
-/// How many pods the workloads of these members should have.
+/// Returns the total desired pod count of the workloads that own `members`.
 fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
     let mut owners = BTreeMap::<(&str, Option<&Owner>), usize>::new();
     for pod in members.iter().filter_map(|id| pods.get(id.0 as usize)) {
@@ -169,13 +171,13 @@ fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
     sizes.fold(0, u32::saturating_add)
 }
 
-/// The number at the end of a pod's name.
+/// Returns the ordinal at the end of a pod's name.
 fn ordinal(pod: &Pod) -> u32 {
     let number = pod.name.rsplit_once('-').and_then(|it| it.1.parse().ok());
     number.unwrap_or(u32::MAX)
 }
 
-/// How many pods a part of a resource asks for, of those we expand at most.
+/// Returns the pod count at `pointer`, or `default`, capped at the limit for assumed pods.
 fn asked(resource: &Value, pointer: &str, default: u32) -> u32 {
     count(resource, pointer)
         .unwrap_or(default)

@@ -1,4 +1,4 @@
-//! The backups of a database that no operator runs, whoever makes them.
+//! Backups of a database without an operator, from any source.
 
 use jiff::Timestamp;
 
@@ -14,19 +14,19 @@ use super::velero::Velero;
 use crate::inventory::world::World;
 use crate::inventory::{Backup, Origin};
 
-/// What is known of the backups of a database that no operator runs.
+/// Backup and restore state of a database without an operator.
 pub(super) struct Outside<'o> {
     cron_jobs: CronJobs<'o>,
     restore_jobs: RestoreJobs<'o>,
     velero: Velero<'o>,
-    /// All that were made, by these, by snapshots, and by what its user attests.
+    /// All successful backups: from CronJobs, Velero, VolumeSnapshots and user annotations.
     backups: Vec<Success>,
     created: Option<Timestamp>,
     origin: Origin,
 }
 
 impl<'o> Outside<'o> {
-    /// What is known of the backups of `release`, which is one of `all` of its namespace.
+    /// Collects the backup state of `release`. `all` holds all releases in its namespace.
     pub(super) fn of(world: &World<'o>, release: &Release<'_>, all: &[Release<'_>]) -> Self {
         let place = release.namespace();
         let sets = || release.shares.iter().map(|it| &it.set);
@@ -49,31 +49,31 @@ impl<'o> Outside<'o> {
         }
     }
 
-    /// The newest backup of them all.
+    /// Returns the newest backup from any source.
     pub(super) fn newest(&self) -> Backup {
         let told = newest_since(self.created, &self.backups, &self.restores());
         told.unwrap_or_else(|| match self.origin {
             Origin::Manifests => unrecorded(),
             Origin::Recorded if self.cron_jobs.is_empty() => Backup::Unknown(format!(
-                "no CronJob is known to back it up; annotate the one that does with {BACKS_UP}"
+                "no backup CronJob was found; annotate the CronJob that backs it up with {BACKS_UP}"
             )),
             Origin::Recorded => Backup::Never,
         })
     }
 
-    /// When it was last restored for certain.
+    /// Returns the time of the last restore that is certain to have succeeded.
     pub(super) fn restored(&self) -> Option<Timestamp> {
         let by_jobs = latest(&self.restore_jobs.successes());
         by_jobs.max(latest(&self.velero.proofs()))
     }
 
-    /// What may have left it with other data than before.
+    /// Returns the restores that may have changed the data.
     fn restores(&self) -> Vec<Success> {
         let by_jobs = self.restore_jobs.successes().into_iter();
         by_jobs.chain(self.velero.restores()).collect()
     }
 
-    /// What makes or restores a backup now.
+    /// Describes a backup or restore that is in progress.
     pub(super) fn running(&self) -> Option<String> {
         let restore = self.restore_jobs.running();
         let cron_job = || self.cron_jobs.running();
@@ -81,18 +81,18 @@ impl<'o> Outside<'o> {
         restore.or_else(cron_job).or_else(velero)
     }
 
-    /// The first CronJob that backs it up.
+    /// Returns the namespace and name of the first backup CronJob.
     pub(super) fn backed_up_by(&self) -> Option<(String, String)> {
         self.cron_jobs.first().map(placed)
     }
 
-    /// When its CronJobs run.
+    /// Returns the schedules of the backup CronJobs.
     pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
         self.cron_jobs.schedules()
     }
 }
 
-/// What CronJobs of its chart have to say.
+/// Returns the selector for the CronJobs of the release's chart.
 fn chart<'c>(release: &'c Release<'_>, all: &[Release<'_>]) -> Chart<'c> {
     let (namespace, instance) = (release.namespace(), release.instance());
     let beside = |it: &&Release<'_>| it.instance() == instance;

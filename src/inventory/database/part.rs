@@ -1,21 +1,21 @@
-//! What the workload of a chart is for, by the words of its labels.
+//! Classifies the workloads of a Helm chart by their component labels.
 
 use super::engine::{SENTINEL, Way, way};
 
-/// What a workload is for in its database.
+/// Role of a workload in its database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Part {
     /// Its pods hold the data.
     Member,
-    /// Its pods vote and are never written to: arbiters, witnesses, hidden members.
+    /// Its pods vote but never take writes: arbiters, witnesses, hidden members.
     Voter,
-    /// Its pods decide for the others, by a majority of their own.
+    /// Its pods coordinate the other members and have their own quorum.
     Council,
-    /// Its pods serve others, or none: proxies, exporters, user interfaces.
+    /// Its pods are not members: proxies, exporters, user interfaces.
     Beside,
 }
 
-/// Parts that are beside their database, whichever that is.
+/// Components that are auxiliary for every engine.
 const OTHERS: &[&str] = &[
     "adminer",
     "binlog-server",
@@ -41,7 +41,7 @@ const OTHERS: &[&str] = &[
     "update-job",
 ];
 
-/// Parts that make backups, and the engine they make them of where the word says so.
+/// Components that take backups, each with its engine if the name implies one.
 const BACKUPS: &[(&str, &str)] = &[
     ("backup", ""),
     ("mongodump", "mongodb"),
@@ -49,7 +49,7 @@ const BACKUPS: &[(&str, &str)] = &[
     ("snapshotter", "etcd"),
 ];
 
-/// Parts that mean something with some engines only: beginnings of the engine, the words, the part.
+/// Engine-specific components: engine name prefixes, component names and their role.
 const PARTS: &[(&[&str], &[&str], Part)] = &[
     (
         &["mongodb"],
@@ -92,7 +92,8 @@ const PARTS: &[(&[&str], &[&str], Part)] = &[
     ),
 ];
 
-/// Parts of a release that are a database of another engine: the engine, the word, and which.
+/// Components that are a database of another engine: the release's engine, the component and the
+/// component's engine.
 const NESTED: &[(&str, &str, &str)] = &[
     ("clickhouse", "keeper", "clickhouse-keeper"),
     ("redis", "sentinel", SENTINEL),
@@ -103,12 +104,12 @@ const NESTED: &[(&str, &str, &str)] = &[
     ("vitess", "etcd", "etcd"),
 ];
 
-/// Words for the part that is written to for good.
+/// Component names of a fixed primary.
 const PRIMARIES: &[&str] = &["primary", "master"];
-/// Words for parts of a chart whose writer never moves.
+/// Component names used by charts whose primary never changes.
 const FIXED: &[&str] = &["primary", "master", "secondary", "read", "replica", "slave"];
 
-/// Workloads of a release that vote together: the engine, and their words.
+/// Components of a release that share one quorum, by engine.
 const VOTING: &[(&str, &[&str])] = &[
     (
         "mongodb",
@@ -123,7 +124,7 @@ const VOTING: &[(&str, &[&str])] = &[
     ("postgresql-ha", &["postgresql", "witness"]),
 ];
 
-/// The part a workload plays whose labels say these words.
+/// Returns the role of a workload with these component labels.
 pub(super) fn part(engine: &str, words: &[&str]) -> Part {
     let says = |some: &[&str]| some.iter().any(|word| words.contains(word));
     let mut rows = PARTS.iter().filter(|(engines, _, _)| {
@@ -139,7 +140,7 @@ pub(super) fn part(engine: &str, words: &[&str]) -> Part {
     }
 }
 
-/// Whether labels say these words of no database at all.
+/// Whether these component labels mark a workload as auxiliary, whatever the engine.
 pub(super) fn is_beside(words: &[&str]) -> bool {
     let mut words = words.iter();
     words.any(|word| {
@@ -149,36 +150,36 @@ pub(super) fn is_beside(words: &[&str]) -> bool {
     })
 }
 
-/// The engine of a part of a release.
+/// Returns the engine of a component, which may differ from that of its release.
 pub(super) fn nested(engine: &'static str, words: &[&str]) -> &'static str {
     let mut rows = NESTED.iter();
     let row = rows.find(|(of, word, _)| *of == engine && words.contains(word));
     row.map_or(engine, |row| row.2)
 }
 
-/// Whether a part by this name makes backups of this engine.
+/// Whether `component` takes backups of `engine`.
 pub(super) fn backs_up(word: &str, engine: &str) -> bool {
     let mut rows = BACKUPS.iter();
     rows.any(|(name, of)| *name == word && engine.starts_with(of))
 }
 
-/// Whether a workload by these words is written to for good.
+/// Whether these component labels mark a fixed primary.
 pub(super) fn is_primary(engine: &str, words: &[&str]) -> bool {
     way(engine) == Way::Follow && words.iter().any(|word| PRIMARIES.contains(word))
 }
 
-/// Whether a workload by these words is part of a database whose writer never moves.
+/// Whether these component labels belong to a database whose primary never changes.
 pub(super) fn is_fixed(engine: &str, words: &[&str]) -> bool {
     way(engine) == Way::Follow && words.iter().any(|word| FIXED.contains(word))
 }
 
-/// Whether a workload by these words votes with others of its release.
+/// Whether a workload with these component labels shares a quorum with others in its release.
 pub(super) fn votes_with_others(engine: &str, words: &[&str]) -> bool {
     let mut rows = VOTING.iter();
     rows.any(|(of, parts)| *of == engine && words.iter().any(|word| parts.contains(word)))
 }
 
-/// The name of a workload without what tells its part of a release.
+/// Strips the component suffix from a workload name.
 pub(super) fn stem(name: &str) -> &str {
     const ENDS: &[&str] = &["arbiter", "data", "hidden", "replicas", "witness"];
     match name.rsplit_once('-') {

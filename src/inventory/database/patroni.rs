@@ -1,4 +1,4 @@
-//! Patroni: a leader that a label tells, followers that it promotes, replication that may wait.
+//! Patroni: the leader label, promotable replicas and synchronous replication.
 
 use serde_json::Value;
 
@@ -6,16 +6,16 @@ use super::evidence::Evidence;
 use crate::inventory::lenient::{count, text, truth};
 use crate::inventory::{Pod, PodId, Quorum, Writer};
 
-/// What role labels call the leader: Patroni until version 4, Patroni since, and that of a cluster
-/// which follows another one. Operators pin the old word.
+/// Role label values of the leader: before Patroni 4, since Patroni 4, and in a standby cluster.
+/// Operators pin the old value.
 const LEADERS: &[&str] = &["master", "primary", "standby_leader"];
-/// What they call a member that follows the leader and runs.
+/// Role label values of a running replica.
 const FOLLOWERS: &[&str] = &["replica", "sync_standby", "quorum_standby"];
 
-/// Where a member tells how it is, in JSON.
+/// Annotation in which a member reports its status as JSON.
 const STATUS: &str = "status";
 
-/// The leader by its label; right after a failover it may be two.
+/// Determines the leader from its label. Right after a failover there may be two.
 pub(super) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
     let leaders = evidence.those(|pod| leads(pod, label));
     if leaders.is_empty() {
@@ -24,13 +24,13 @@ pub(super) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
     Writer::Known(leaders)
 }
 
-/// Whether the label of a member calls it the leader.
+/// Whether a member is labelled as the leader.
 pub(super) fn leads(pod: &Pod, label: &str) -> bool {
     LEADERS.contains(&pod.label(label))
 }
 
-/// Members that would be promoted: those that follow the leader, may be promoted, and only while
-/// Patroni is not paused.
+/// Returns the members eligible for promotion: replicas whose tags allow it, provided that Patroni
+/// is not paused.
 pub(super) fn standbys(evidence: &Evidence<'_>, label: &str) -> Vec<PodId> {
     if is_paused(evidence) {
         return Vec::new();
@@ -38,10 +38,10 @@ pub(super) fn standbys(evidence: &Evidence<'_>, label: &str) -> Vec<PodId> {
     evidence.those(|pod| FOLLOWERS.contains(&pod.label(label)) && !is_kept_back(pod))
 }
 
-/// Why nothing would fail over although the pods run.
+/// Returns why there would be no failover even though the pods are running.
 pub(super) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let paused = is_paused(evidence);
-    paused.then(|| "Patroni is paused, so nothing would fail over".to_owned())
+    paused.then(|| "Patroni is paused, so there would be no failover".to_owned())
 }
 
 fn is_paused(evidence: &Evidence<'_>) -> bool {
@@ -49,18 +49,19 @@ fn is_paused(evidence: &Evidence<'_>) -> bool {
     members.any(|(_, pod)| truth(&told(pod), "/pause"))
 }
 
-/// Whether a tag keeps a member from ever being promoted.
+/// Whether a tag excludes a member from promotion.
 fn is_kept_back(pod: &Pod) -> bool {
     let told = told(pod);
     truth(&told, "/tags/nofailover") || count(&told, "/tags/failover_priority") == Some(0)
 }
 
-/// What a member tells of itself; null when it tells nothing.
+/// Returns the status annotation of a member, or null if there is none.
 fn told(pod: &Pod) -> Value {
     serde_json::from_str(pod.annotation(STATUS)).unwrap_or_default()
 }
 
-/// How many followers must stay, by the settings of Patroni and by the parameters of PostgreSQL.
+/// Returns how many replicas must remain, based on the Patroni settings and the PostgreSQL
+/// parameters.
 pub(super) fn quorum(evidence: &Evidence<'_>, patroni: &str, parameters: &[&str]) -> Quorum {
     let resource = evidence.value();
     let by_names = parameters.iter().map(|at| named(resource, at));
@@ -68,8 +69,9 @@ pub(super) fn quorum(evidence: &Evidence<'_>, patroni: &str, parameters: &[&str]
     Quorum::Standbys(needed.unwrap_or(0))
 }
 
-/// Of synchronous followers nobody tells which they are, and only those are promoted: so many must
-/// stay that one of them is. Strictly, commits wait until all of them confirm.
+/// Returns how many replicas `synchronous_mode` requires. Only synchronous replicas are promoted
+/// and it is unknown which they are, so enough must remain to include one. In strict mode, commits
+/// also wait for all of them.
 fn by_mode(evidence: &Evidence<'_>, patroni: &str) -> u32 {
     let Some(settings) = evidence.value().pointer(patroni) else {
         return 0;
@@ -88,7 +90,7 @@ fn by_mode(evidence: &Evidence<'_>, patroni: &str) -> u32 {
     }
 }
 
-/// Whether a setting is on; what is no word for off may be.
+/// Whether a setting may be on. Any value that is not a recognised form of "off" counts as on.
 fn is_on(settings: &Value, pointer: &str) -> bool {
     const OFF: &[&str] = &["", "off", "false", "no", "0"];
     match settings.pointer(pointer) {
@@ -98,8 +100,9 @@ fn is_on(settings: &Value, pointer: &str) -> bool {
     }
 }
 
-/// How many followers confirm each commit by `synchronous_standby_names`: `ANY 2 (a, b, c)`,
-/// `FIRST 2 (a, b)`, `2 (a, b)`, or names of which one does.
+/// Returns how many replicas must acknowledge each commit according to `synchronous_standby_names`:
+/// the number in `ANY 2 (a, b, c)`, `FIRST 2 (a, b)` or `2 (a, b)`, or one for a plain list of
+/// names.
 fn named(resource: &Value, parameters: &str) -> u32 {
     let parameters = resource.pointer(parameters).unwrap_or(&Value::Null);
     let names = text(parameters, "/synchronous_standby_names").trim();

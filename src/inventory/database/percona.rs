@@ -1,4 +1,4 @@
-//! What the resources of Percona's operators have in common.
+//! Fields and states shared by the resources of Percona's operators.
 
 use serde_json::Value;
 
@@ -6,18 +6,18 @@ use super::Evidence;
 use super::backup::Records;
 use crate::inventory::lenient::{count, list, text, truth};
 
-/// The states in which an operator takes its database down, or has.
+/// States in which the operator is stopping, or has stopped, the database.
 const PAUSED: &[&str] = &["paused", "stopping"];
 
-/// What keeps a database busy whose members are not all there.
+/// Busy reason of a database with missing members.
 pub(super) const INITIALIZING: &str = "it is initializing";
 
-/// Whether the database is meant to be down.
+/// Whether the database is intentionally stopped.
 pub(super) fn paused(resource: &Value) -> bool {
     truth(resource, "/spec/pause") || PAUSED.contains(&text(resource, "/status/state"))
 }
 
-/// Why the database is not healthy by its own word.
+/// Returns why the database is unhealthy according to its status.
 pub(super) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     if !evidence.has_status() {
         return None;
@@ -35,11 +35,11 @@ pub(super) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let generation = count(resource, "/metadata/generation");
     let observed = count(resource, "/status/observedGeneration");
     let behind = generation.is_some() && observed != generation;
-    behind.then(|| "its operator has not seen its current spec yet".to_owned())
+    behind.then(|| "its operator has not observed the current generation yet".to_owned())
 }
 
-/// What keeps the database busy: a restore or backup that has not ended, members that are added,
-/// or a rollout of one of these StatefulSets.
+/// Returns why the database is busy: an unfinished restore or backup, members being added, or a
+/// rollout of one of the StatefulSets `sets`.
 pub(super) fn busy(
     evidence: &Evidence<'_>,
     records: &[Records],
@@ -54,12 +54,12 @@ pub(super) fn busy(
     unfinished.or_else(initializing).or_else(rollout)
 }
 
-/// Whether that is only to bring back members that are missing, and none of these StatefulSets is being changed.
+/// Whether the database is busy only replacing missing members, with no rollout of any of `sets`.
 pub(super) fn mending(evidence: &Evidence<'_>, busy: Option<&str>, sets: &[String]) -> bool {
     busy == Some(INITIALIZING) && sets.iter().all(|set| evidence.rollout(set).is_none())
 }
 
-/// The schedules of these backups, in the time zone of the operator.
+/// Returns the schedules of these backups. They use the operator's time zone.
 pub(super) fn schedules<'v>(
     backups: impl Iterator<Item = &'v Value>,
 ) -> Vec<(String, Option<String>)> {
@@ -68,7 +68,7 @@ pub(super) fn schedules<'v>(
         .collect()
 }
 
-/// The schedules of backups that the resource lists, where backups are on.
+/// Returns the scheduled backups that the resource lists, if backups are enabled.
 pub(super) fn scheduled<'v>(resource: &'v Value, pointer: &str) -> impl Iterator<Item = &'v Value> {
     let on = truth(resource, "/spec/backup/enabled");
     list(resource, pointer).iter().filter(move |_| on)

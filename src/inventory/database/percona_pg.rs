@@ -1,5 +1,5 @@
-//! Percona Operator for PostgreSQL. It grew from Crunchy's: it makes a PostgresCluster of its own
-//! for each resource, whose pods are the members.
+//! Percona Operator for PostgreSQL. It is derived from Crunchy's and creates a PostgresCluster for
+//! each resource, whose pods are the members.
 
 use serde_json::Value;
 
@@ -56,9 +56,9 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     has(world, pod, name).then_some(name)
 }
 
-/// Whether a pod with the labels of a PostgresCluster is of Percona's making: by labels, which
-/// releases before 2.3 do not set, or because there is such a resource, or the PostgresCluster is
-/// the child of one.
+/// Whether a pod with PostgresCluster labels belongs to Percona's operator. True if it has
+/// Percona's labels (which releases before 2.3 do not set), if a Percona resource with that name
+/// exists, or if one controls the PostgresCluster.
 pub(super) fn has(world: &World<'_>, pod: &Pod, name: &str) -> bool {
     let labelled = pod.label(MANAGED_BY) == OPERATOR || !pod.label(VERSION).is_empty();
     let found = |kind| world.find(kind, &pod.namespace, name);
@@ -96,7 +96,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let resource = evidence.value();
     if truth(resource, "/spec/unmanaged") {
-        return Some("its operator is told not to act, and its status may be old".to_owned());
+        return Some("spec.unmanaged is set, so its status may be stale".to_owned());
     }
     let unhealthy = patroni::unhealthy(evidence);
     if unhealthy.is_some() || !evidence.has_status() {
@@ -107,20 +107,18 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         return Some(format!("its state is \"{state}\""));
     }
     if condition(resource, "ReadyForBackup") == Some("False") {
-        return Some(
-            "it is not ready for a backup: its condition ReadyForBackup is False".to_owned(),
-        );
+        return Some("its ReadyForBackup condition is False".to_owned());
     }
     if condition(resource, "StandbyLagging") == Some("True") {
         let bytes = count(resource, "/status/standby/lagBytes");
         let bytes = bytes.map_or_else(String::new, |bytes| format!(" by {bytes} bytes"));
-        return Some(format!("it lags behind the cluster it follows{bytes}"));
+        return Some(format!("it lags behind its source cluster{bytes}"));
     }
-    // Releases before 3.0 do not tell which spec they have seen.
+    // Releases before 3.0 do not report `observedGeneration`.
     let (seen, current) = ("/status/observedGeneration", "/metadata/generation");
     let seen = count(resource, seen);
     let behind = seen.is_some() && seen != count(resource, current);
-    behind.then(|| "its operator has not seen its current spec yet".to_owned())
+    behind.then(|| "its operator has not observed the current generation yet".to_owned())
 }
 
 fn busy(evidence: &Evidence<'_>) -> Option<String> {
@@ -136,7 +134,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
         .or_else(|| initializing.then(|| percona::INITIALIZING.to_owned()))
 }
 
-/// An upgrade to another PostgreSQL that is under way.
+/// Describes a PostgreSQL version upgrade that is in progress.
 fn upgrade(evidence: &Evidence<'_>) -> Option<String> {
     let mut upgrades = evidence.naming(PERCONA_PG_UPGRADE, "/spec/postgresClusterName");
     let running = |it: &&Object| condition(it.value(), "Progressing") == Some("True");
@@ -147,7 +145,8 @@ fn upgrade(evidence: &Evidence<'_>) -> Option<String> {
     ))
 }
 
-/// The log goes to a repository; how far a restore could go, a backup tells.
+/// Whether point-in-time recovery is possible. WAL is archived to a repository, and a backup
+/// reports the latest restorable time.
 fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     let resource = evidence.resource?.value();
     if !keeps_backups(resource) {

@@ -1,4 +1,4 @@
-//! pgBackRest, as the operators of PostgreSQL run it and tell of it.
+//! pgBackRest settings and status, as exposed by the PostgreSQL operators.
 
 use serde_json::Value;
 
@@ -8,12 +8,12 @@ use crate::inventory::lenient::{count, instant, list, text, truth};
 
 const SCHEDULES: [&str; 3] = ["full", "differential", "incremental"];
 
-/// Whether there is a repository. Without one the write-ahead log is thrown away.
+/// Whether a repository is configured. Without one, WAL is discarded.
 pub(super) fn has_repository(resource: &Value) -> bool {
     !list(resource, "/spec/backups/pgbackrest/repos").is_empty()
 }
 
-/// The schedules of every repository.
+/// Returns the schedules of all repositories.
 pub(super) fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     let repositories = list(resource, "/spec/backups/pgbackrest/repos").iter();
     let of_one = |it| SCHEDULES.map(|kind| text(it, &format!("/schedules/{kind}")).to_owned());
@@ -21,7 +21,7 @@ pub(super) fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     all.map(|schedule| (schedule, None)).collect()
 }
 
-/// Every job that the status tells of, and what it is called.
+/// Returns the backup jobs in the status, each with a description.
 fn jobs<'e>(evidence: &Evidence<'e>) -> Vec<(String, &'e Value)> {
     let status = "/status/pgbackrest";
     let scheduled = list(evidence.value(), &format!("{status}/scheduledBackups"));
@@ -37,19 +37,20 @@ fn restore<'e>(evidence: &Evidence<'e>) -> Option<(String, &'e Value)> {
     Some((format!("restore {}", text(restore, "/id")), restore))
 }
 
-/// The backups that the status tells of. The one that replicas are made from has no time.
+/// Returns the successful backups in the status. The initial backup for creating replicas has no
+/// completion time.
 pub(super) fn backups(evidence: &Evidence<'_>) -> Vec<Success> {
     let repositories = list(evidence.value(), "/status/pgbackrest/repos").iter();
     let initial = repositories.filter(|it| truth(it, "/replicaCreateBackupComplete"));
     let initial = initial.map(|it| Success {
-        what: format!("the first backup in {}", text(it, "/name")),
+        what: format!("the initial backup in {}", text(it, "/name")),
         at: None,
     });
     let finished = jobs(evidence).into_iter().filter_map(success);
     finished.chain(initial).collect()
 }
 
-/// The restore that the status tells of, where it succeeded.
+/// Returns the restore in the status, if it succeeded.
 pub(super) fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
     restore(evidence).and_then(success).into_iter().collect()
 }
@@ -63,7 +64,7 @@ fn success((what, job): (String, &Value)) -> Option<Success> {
     })
 }
 
-/// A restore or a backup that the status says is under way.
+/// Describes a restore or backup that the status reports as in progress.
 pub(super) fn running(evidence: &Evidence<'_>) -> Option<String> {
     let begun = |job: &Value| {
         let unfinished = job.pointer("/finished") == Some(&Value::Bool(false));
@@ -74,7 +75,7 @@ pub(super) fn running(evidence: &Evidence<'_>) -> Option<String> {
     running.next().map(|(what, _)| format!("{what} is running"))
 }
 
-/// Whether the log reaches a repository, as far as the status tells.
+/// Whether WAL is archived to a repository, or `None` if the status does not show it.
 pub(super) fn archives(evidence: &Evidence<'_>) -> Option<bool> {
     if !has_repository(evidence.resource?.value()) {
         return Some(false);

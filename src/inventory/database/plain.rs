@@ -1,4 +1,4 @@
-//! Databases without an operator: workloads recognised by what they say and hold.
+//! Detects databases without an operator from the labels, containers and volumes of workloads.
 
 use std::collections::BTreeMap;
 
@@ -11,9 +11,9 @@ use super::set::{INSTANCES, NAMES, Set, sets};
 use crate::inventory::world::World;
 use crate::inventory::{Group, Pod};
 
-/// The annotation or label that makes pods a database of the engine it names, or of none.
+/// Annotation or label that declares pods to be a database of the named engine, or not a database.
 const OVERRIDE: &str = "firebreak.dev/database";
-/// What it says of pods that are no database.
+/// Value of that annotation or label for pods that are not a database.
 const NONE: &str = "none";
 
 const VOWELS: [char; 5] = ['A', 'E', 'I', 'O', 'U'];
@@ -21,7 +21,7 @@ const VOWELS: [char; 5] = ['A', 'E', 'I', 'O', 'U'];
 /// Labels that may name a chart.
 const CHARTS: [&str; 2] = ["helm.sh/chart", "chart"];
 
-/// The databases among the pods that no operator claims.
+/// Returns the databases among the pods that no operator claims.
 pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<Group> {
     let mut found = BTreeMap::<(&str, String), Vec<Share<'_>>>::new();
     for set in sets(world, pods, claimed) {
@@ -32,14 +32,15 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<G
     }
     let releases = found.into_values().flat_map(Release::of_shares);
     let releases: Vec<Release<'_>> = releases.collect();
-    // Each looks at all others that it is given, and only those of its namespace mean anything to it.
+    // Each release scans all the releases passed to it, and only those in its namespace are
+    // relevant.
     let namespaces = releases.chunk_by(|one, other| one.namespace() == other.namespace());
     let groups = namespaces.flat_map(|all| all.iter().filter_map(move |it| it.group(world, all)));
     groups.collect()
 }
 
-/// What tells its database from others: its release, where that spreads one database over several
-/// workloads; else itself.
+/// Returns the key that groups workloads into a database: the Helm release if the database spans
+/// several workloads, otherwise the workload itself.
 fn together(share: &Share<'_>) -> String {
     let Share {
         set, engine, part, ..
@@ -57,11 +58,11 @@ fn together(share: &Share<'_>) -> String {
     format!("{} {}", set.owner.kind, set.owner.name)
 }
 
-/// Why pods were taken for a database.
+/// The detected engine of a workload, and the reason for it.
 struct Sign {
     engine: String,
     reason: String,
-    /// Whether it may be mistaken.
+    /// Whether the detection is a guess that may be wrong.
     probable: bool,
 }
 
@@ -89,7 +90,7 @@ fn recognise<'s>(set: Set<'s>, world: &World<'_>) -> Option<Share<'s>> {
     let both = decides && !is_dedicated(&set);
     let doubt = sign.probable.then(|| {
         let Sign { engine, reason, .. } = &sign;
-        format!("it was taken for {engine}, as {reason}; annotate it with {OVERRIDE}")
+        format!("it is assumed to be {engine} because it is {reason}; annotate it with {OVERRIDE}")
     });
     let probably = if sign.probable { "probably: " } else { "" };
     Some(Share {
@@ -103,7 +104,7 @@ fn recognise<'s>(set: Set<'s>, world: &World<'_>) -> Option<Share<'s>> {
     })
 }
 
-/// What its user says it is, and where that is said.
+/// Returns the engine that the user declared, and a message suffix for where it was declared.
 fn marked<'m>(set: &Set<'m>, world: &World<'m>) -> Option<(&'m str, &'static str)> {
     if let Some(mark) = set.own_mark(OVERRIDE) {
         return Some((mark, ""));
@@ -113,14 +114,14 @@ fn marked<'m>(set: &Set<'m>, world: &World<'m>) -> Option<(&'m str, &'static str
     (serves && !is_beside(set)).then_some((mark, " on its namespace"))
 }
 
-/// Whether it does work that ends, or serves a database rather than being one.
+/// Whether a workload is a batch job, or supports a database instead of being one.
 fn is_beside(set: &Set<'_>) -> bool {
     let names = NAMES.iter().map(|key| set.label(key));
     let words: Vec<&str> = set.words().into_iter().chain(names).collect();
     set.is_work() || part::is_beside(&words)
 }
 
-/// What its labels, images and ports say it is.
+/// Detects the engine from a workload's labels, images and ports.
 fn told(set: &Set<'_>) -> Option<Sign> {
     if is_beside(set) {
         return None;
@@ -152,7 +153,7 @@ fn told(set: &Set<'_>) -> Option<Sign> {
     Some(with_volumes(engine, format!(" that {does}"), true))
 }
 
-/// The engine that a label names, and that label.
+/// Returns the engine that a label names, and that label.
 fn named(set: &Set<'_>) -> Option<(&'static str, String)> {
     let found = |key: &&str, read: fn(&str) -> Option<&'static str>| {
         let value = set.label(key);
@@ -162,7 +163,7 @@ fn named(set: &Set<'_>) -> Option<(&'static str, String)> {
     names.or_else(|| CHARTS.iter().find_map(|key| found(key, engine::by_chart)))
 }
 
-/// The engine in an image, else at a port, which is no more than likely.
+/// Guesses the engine from an image, or failing that from a port.
 fn probable(set: &Set<'_>) -> Option<(&'static str, String)> {
     let serves = |it: &&Program| !part::is_beside(&[engine::basename(&it.image)]);
     let by_image = |program: &Program| {
@@ -171,18 +172,18 @@ fn probable(set: &Set<'_>) -> Option<(&'static str, String)> {
     };
     let by_port = |program: &Program| {
         let mut ports = program.ports.iter().map(|it| it.number);
-        ports.find_map(|port| Some((engine::by_port(port)?, format!("listens at {port}"))))
+        ports.find_map(|port| Some((engine::by_port(port)?, format!("listens on port {port}"))))
     };
     let programs = || set.programs().iter().filter(serves);
     let found = programs().find_map(by_image);
     found.or_else(|| programs().find_map(by_port))
 }
 
-/// Whether its pods decide for others and hold no data themselves.
+/// Whether the pods only coordinate other members and hold no data.
 fn is_dedicated(set: &Set<'_>) -> bool {
     let programs = set.programs().iter();
     let dedicated = programs.clone().any(|it| it.dedicated);
-    // A controller of Kafka that is no broker listens to other controllers alone.
+    // A Kafka controller that is not also a broker only listens for other controllers.
     let mut ports = programs.flat_map(|it| &it.ports).peekable();
     let listens = ports.peek().is_some();
     let for_others = ["controller", "metrics"];

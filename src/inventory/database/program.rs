@@ -1,4 +1,4 @@
-//! What a container runs, as far as it gives a database away.
+//! Container properties that identify a database.
 
 use serde_json::{Map, Value};
 
@@ -7,17 +7,17 @@ use crate::inventory::ContainerPort;
 use crate::inventory::lenient::{list, text};
 use crate::inventory::words::{Text, Words};
 
-/// What a container runs. Of its arguments and its environment, which may be long or secret, only
-/// what they tell is kept.
+/// Summary of a container. Arguments and environment variables may be long or secret, so only the
+/// conclusions drawn from them are stored.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub(in crate::inventory) struct Program {
-    /// The container's name.
+    /// Container name.
     pub(super) name: Text,
-    /// Its image.
+    /// Container image.
     pub(super) image: Text,
-    /// Every port that it says it listens at.
+    /// Declared container ports.
     pub(super) ports: Vec<ContainerPort>,
-    /// Whether its environment says that it decides for others and holds no data.
+    /// Whether its environment marks it as a dedicated coordinator that holds no data.
     pub(super) dedicated: bool,
     /// Whether it is a Sentinel.
     pub(super) sentinel: bool,
@@ -38,7 +38,7 @@ impl Program {
         program
     }
 
-    /// What is read of a container, as a container.
+    /// Returns the container trimmed to the fields that `read` uses.
     pub(in crate::inventory) fn excerpt(container: &Value) -> Value {
         let mut kept = Map::new();
         for key in ["name", "image", "ports"] {

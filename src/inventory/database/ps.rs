@@ -1,4 +1,4 @@
-//! Percona Server for MySQL: one primary, by group replication or under an orchestrator.
+//! Percona Server for MySQL: one primary, with group replication or an orchestrator.
 
 use serde_json::Value;
 
@@ -25,7 +25,7 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-/// How many members a cluster has that does not say.
+/// Default number of members.
 const SIZE: u32 = 3;
 
 const BACKUPS: Records = Records {
@@ -42,14 +42,14 @@ const RESTORES: Records = Records {
     ..BACKUPS
 };
 
-/// The label that the operator, or the orchestrator, moves to the pod that takes writes.
+/// Label that the operator or the orchestrator moves to the primary.
 const PRIMARY: &str = "mysql.percona.com/primary";
 
-/// Name and component of members: those of old operators had none of their own for the part.
+/// Name and component labels of members. Old operator versions used one name for all components.
 const MEMBERS: &[(&str, &str)] = &[("mysql", "database"), ("percona-server", "mysql")];
 
-/// Proxies, orchestrators and backups are told by name and component. Charts call their pods
-/// `mysql` too, and are of no operator.
+/// Returns the cluster of a member. Name and component labels exclude proxies, orchestrators and
+/// backups. Helm charts also name their pods `mysql`, but have no operator.
 fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let member = MEMBERS.contains(&(pod.label(NAME), pod.label(COMPONENT)));
     let ours = pod.label(PART_OF) == "percona-server" || pod.label(NAME) == "percona-server";
@@ -92,8 +92,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// Whoever has the label, while it serves: behind one that does not, another may have taken over
-/// already.
+/// Returns the labelled primary if it is healthy. Otherwise another member may already have taken
+/// over.
 fn writer(evidence: &Evidence<'_>, labelled: Vec<PodId>) -> Writer {
     let stale = evidence
         .members()
@@ -109,8 +109,8 @@ fn is_asynchronous(resource: &Value) -> bool {
     text(resource, "/spec/mysql/clusterType") == "async"
 }
 
-/// The members that would be promoted. Of asynchronous replicas none is, unless most of the
-/// orchestrators are there to agree on it.
+/// Returns the members eligible for promotion. With asynchronous replication, that needs a majority
+/// of the orchestrators to be ready.
 fn standbys(evidence: &Evidence<'_>, labelled: &[PodId]) -> Vec<PodId> {
     if is_asynchronous(evidence.value()) && !is_orchestrated(evidence) {
         return Vec::new();
@@ -139,14 +139,16 @@ fn busy(evidence: &Evidence<'_>, labelled: &[PodId]) -> Option<String> {
     let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &sets(evidence));
     let moving = || match labelled {
         [] | [_] => None,
-        [_, _, ..] => Some("its primary moves: more than one pod is labelled so".to_owned()),
+        [_, _, ..] => {
+            Some("its primary is switching: more than one pod has the primary label".to_owned())
+        }
     };
     let switching = || ClusterSet::of(evidence)?.switching;
     busy.or_else(moving).or_else(switching)
 }
 
-/// Only with a server that stores the binary logs, and a backup to apply them to; to enable it is
-/// not enough.
+/// Whether point-in-time recovery is possible. Enabling it is not enough: it needs a binlog server
+/// and a backup to apply the logs to.
 fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     let resource = evidence.value();
     let pitr = |field: &str| format!("/spec/backup/pitr/{field}");
@@ -157,11 +159,12 @@ fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     wanted && stored && *backup != Backup::Never
 }
 
-/// The set of clusters that a cluster is part of: one of them takes writes, the others follow.
+/// The cluster set that a cluster belongs to. One of its clusters takes writes, and the others
+/// replicate from it.
 struct ClusterSet {
     name: String,
     replicates: bool,
-    /// Why another cluster is about to take writes.
+    /// Description of a pending switchover to another cluster.
     switching: Option<String>,
 }
 
@@ -185,19 +188,20 @@ impl ClusterSet {
         let moves = !leads.is_empty() && leads != wanted;
         Some(Self {
             replicates: own != if leads.is_empty() { wanted } else { leads },
-            switching: moves
-                .then(|| format!("the primary of {name} moves from \"{leads}\" to \"{wanted}\"")),
+            switching: moves.then(|| {
+                format!("the primary of {name} is switching from \"{leads}\" to \"{wanted}\"")
+            }),
             name,
         })
     }
 }
 
-/// What the pods of a cluster can be.
+/// A kind of pod in a cluster.
 struct Role {
-    /// Where the resource describes them.
+    /// JSON pointer to its section of the spec.
     spec: &'static str,
     workload: &'static str,
-    /// The ending of the name of their workload.
+    /// Suffix of its workload's name.
     ending: &'static str,
     name: &'static str,
     component: &'static str,
@@ -254,7 +258,7 @@ fn expand(object: &Object) -> Vec<Pod> {
     pods
 }
 
-/// The members, of which the first is taken for the primary.
+/// Returns the members. The first is assumed to be the primary.
 fn members(object: &Object) -> Vec<Pod> {
     let mut part = part(object, &MEMBER);
     if !truth(object.value(), "/spec/backup/enabled") {
@@ -267,8 +271,8 @@ fn members(object: &Object) -> Vec<Pod> {
     pods
 }
 
-/// The pods of a role. Old operators had one name for all of them, and for a component what their
-/// workload ends in.
+/// Returns the component for `role`. Old operator versions used one name label for all roles, and
+/// the workload suffix as the component label.
 fn part<'p>(object: &'p Object, role: &Role) -> Part<'p> {
     let instance = object.reference().name.as_str();
     let old = text(object.value(), "/spec/crVersion").starts_with("0.");

@@ -1,5 +1,5 @@
-//! Percona Server for MongoDB: a replica set elects its primary among its voters, and a sharded
-//! cluster has several of them.
+//! Percona Server for MongoDB. The voters of a replica set elect its primary, and a sharded cluster
+//! has several replica sets.
 
 use serde_json::Value;
 
@@ -47,7 +47,8 @@ const RESTORES: Records = Records {
     ..BACKUPS
 };
 
-/// Mongos pods are proxies. Backup jobs have no replica set.
+/// Returns the cluster of a member. Excludes mongos pods, which are proxies, and backup jobs, which
+/// have no replica set.
 fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let component = pod.label(COMPONENT);
     let known = component == CONFIG || ROLES.iter().any(|it| it.component == component);
@@ -56,7 +57,7 @@ fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     (member && !pod.label(REPLSET).is_empty() && !name.is_empty()).then_some(name)
 }
 
-/// The replica set of a member. What does not vote is counted on its own.
+/// Returns the unit of a member: its replica set, or a separate unit for non-voting members.
 fn unit(pod: &Pod) -> String {
     let replset = pod.label(REPLSET);
     if pod.label(COMPONENT) == NON_VOTING.component {
@@ -104,20 +105,20 @@ fn database(evidence: &Evidence<'_>) -> Database {
 }
 
 impl<'e> Evidence<'e> {
-    /// The replica set that the unit is of.
+    /// Returns the replica set that the unit belongs to.
     fn replset(&self) -> &'e str {
         let silent = self.unit.strip_suffix(NON_VOTING.component);
         silent.map_or(self.unit, str::trim_end)
     }
 
-    /// What the status says of the replica set.
+    /// Returns the status of the replica set.
     fn replset_status(&self) -> Option<&'e Value> {
         let sets = self.value().pointer("/status/replsets")?;
         sets.get(self.replset())
     }
 }
 
-/// The members that the status calls primary, by their names or hosts.
+/// Returns the members that the status reports as primary, matched by name or host.
 fn primaries(evidence: &Evidence<'_>) -> Vec<PodId> {
     let members = evidence
         .replset_status()
@@ -133,7 +134,8 @@ fn primaries(evidence: &Evidence<'_>) -> Vec<PodId> {
     evidence.those(primary)
 }
 
-/// Without a word, or behind a primary that does not serve, any member that holds data may lead.
+/// Determines the primary. If none is reported, or the reported one is unhealthy, any data-bearing
+/// member may be the primary.
 fn writer(evidence: &Evidence<'_>, primaries: Vec<PodId>) -> Writer {
     let mut members = evidence.members();
     let stale = members.any(|(id, pod)| primaries.contains(&id) && !pod.healthy);
@@ -146,7 +148,7 @@ fn writer(evidence: &Evidence<'_>, primaries: Vec<PodId>) -> Writer {
     Writer::Untold { probable }
 }
 
-/// Whether a member could be elected. Arbiters hold no data, and hidden members are not asked.
+/// Whether a member can be elected. Arbiters hold no data, and hidden members are not candidates.
 fn leads(pod: &Pod) -> bool {
     ![ARBITER.component, HIDDEN.component].contains(&pod.label(COMPONENT))
 }
@@ -157,12 +159,12 @@ fn standbys(evidence: &Evidence<'_>, primaries: &[PodId]) -> Vec<PodId> {
     standbys
 }
 
-/// No replica set has more votes than these.
+/// Maximum number of votes in a replica set.
 const MOST_VOTES: u32 = 7;
 
-/// So many votes that a majority of them is as many members as must stay. The operator takes votes
-/// away until an odd number of them, and no more than seven, is left; whose, nothing tells, so
-/// that those without one may be among the members that stay.
+/// Returns a vote count whose majority equals the number of members that must remain. The operator
+/// removes votes until an odd number of at most seven is left. It is unknown whose, so the members
+/// that remain may include those without a vote.
 fn votes(evidence: &Evidence<'_>) -> u32 {
     let resource = evidence.value();
     let mut replsets = replsets(resource).into_iter();
@@ -175,7 +177,7 @@ fn votes(evidence: &Evidence<'_>) -> u32 {
     odd.saturating_add(without.saturating_mul(2))
 }
 
-/// The states of members that serve.
+/// States of healthy members.
 const SERVING: &[&str] = &["PRIMARY", "SECONDARY", "ARBITER"];
 
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
@@ -186,14 +188,14 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let status = evidence.replset_status();
     let of_replset = || match status.map_or("", |it| text(it, "/status")) {
         "ready" => unsettled(replset, status?),
-        "" => Some(format!("its status does not tell of {replset}")),
+        "" => Some(format!("its status has no entry for {replset}")),
         word => Some(format!("{replset} is \"{word}\"")),
     };
     percona::unhealthy(evidence).or_else(of_replset)
 }
 
-/// Why a replica set that is ready may not be: a primary is missing, or a member has no part yet.
-/// A pod is ready as soon as its port is open.
+/// Returns why a replica set that is reported as ready may not be: it has no primary, or a member
+/// has no role yet. A pod is ready as soon as its port is open.
 fn unsettled(replset: &str, status: &Value) -> Option<String> {
     let members = status.get("members").and_then(Value::as_object);
     let members = members.into_iter().flatten();
@@ -203,10 +205,10 @@ fn unsettled(replset: &str, status: &Value) -> Option<String> {
         return Some(format!("{name} of {replset} is \"{state}\""));
     }
     let led = states.any(|(_, state)| state == "PRIMARY");
-    (!led).then(|| format!("no member of {replset} is told to be its primary"))
+    (!led).then(|| format!("no member of {replset} is reported as primary"))
 }
 
-/// The StatefulSets of the replica set.
+/// Returns the names of the replica set's StatefulSets.
 fn sets(evidence: &Evidence<'_>) -> Vec<String> {
     let stem = format!("{}-{}", evidence.name, evidence.replset());
     let roles = ROLES.iter();
@@ -217,13 +219,15 @@ fn busy(evidence: &Evidence<'_>, primaries: &[PodId]) -> Option<String> {
     let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &sets(evidence));
     let moving = || match primaries {
         [] | [_] => None,
-        [_, _, ..] => Some("its primary moves: more than one member is told to be it".to_owned()),
+        [_, _, ..] => {
+            Some("its primary is switching: more than one member is reported as primary".to_owned())
+        }
     };
     busy.or_else(moving)
 }
 
-/// Whether the log is stored where full backups are: without one of them, or in no storage or in
-/// one of several, it is not.
+/// Whether point-in-time recovery is possible. It needs a full backup, and the oplog stored with
+/// it: in the only storage, or in the main one of several.
 fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     let resource = evidence.value();
     let on = ["/spec/backup/enabled", "/spec/backup/pitr/enabled"];
@@ -238,7 +242,8 @@ fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     on.iter().all(|field| truth(resource, field)) && stored && *backup != Backup::Never
 }
 
-/// Since 1.20 one of several storages can be the main one. Before, the log was stored in none.
+/// Whether the operator supports a main storage among several, which it does since 1.20. Earlier
+/// versions stored no oplog in that case.
 fn knows_main(resource: &Value) -> bool {
     let version = text(resource, "/spec/crVersion");
     version.is_empty() || known::release(version).is_some_and(|release| release >= (1, 20))

@@ -1,4 +1,4 @@
-//! Percona XtraDB Cluster: Galera, where every member may be written to and a majority decides.
+//! Percona XtraDB Cluster: Galera, in which every member can take writes and quorum is a majority.
 
 use super::assumed::{COMPONENT, INSTANCE, MANAGED_BY, NAME, PART_OF, Part};
 use super::backup::{Records, latest, newest};
@@ -25,7 +25,7 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-/// How many members a cluster has that does not say.
+/// Default number of members.
 const SIZE: u32 = 3;
 
 const BACKUPS: Records = Records {
@@ -42,7 +42,8 @@ const RESTORES: Records = Records {
     ..BACKUPS
 };
 
-/// Proxies, backups and the rest carry the same labels but for the component.
+/// Returns the cluster of a member. Proxies, backups and other pods differ only in the component
+/// label.
 fn member_of(pod: &Pod) -> Option<&str> {
     let member = pod.label(NAME) == "percona-xtradb-cluster" && pod.label(COMPONENT) == "pxc";
     let name = pod.label(INSTANCE);
@@ -78,8 +79,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// Where the proxy most likely sends writes: member 0 when it serves; else, of those that do, the
-/// last behind HAProxy and the first behind ProxySQL.
+/// Returns the member that the proxy most likely sends writes to: member 0 if it is healthy,
+/// otherwise the last healthy member with HAProxy and the first with ProxySQL.
 fn probable(evidence: &Evidence<'_>) -> Option<PodId> {
     let by_ordinal = |(_, pod): &(PodId, &Pod)| ordinal(pod);
     let serving = || evidence.members().filter(|(_, pod)| pod.healthy);
@@ -93,8 +94,8 @@ fn probable(evidence: &Evidence<'_>) -> Option<PodId> {
     found.map(|(id, _)| id)
 }
 
-/// Enabled, into a storage that takes binary logs, and without a gap in them since the newest
-/// backup, which there must be.
+/// Whether point-in-time recovery is possible: it is enabled, its storage supports binary logs, a
+/// backup exists, and the logs have no gap since the newest one.
 fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     let resource = evidence.value();
     let name = text(resource, "/spec/backup/pitr/storageName");
@@ -111,7 +112,7 @@ fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     enabled && takes && *backup != Backup::Never && !newest.any(gap)
 }
 
-/// The parts of a cluster that are StatefulSets: the field and component of each, and its
+/// Components that are StatefulSets: the spec field, which is also the component label, and the
 /// containers.
 const PARTS: &[(&str, &[&str])] = &[
     ("pxc", &["pxc"]),

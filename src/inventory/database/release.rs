@@ -1,4 +1,4 @@
-//! What is known of a database that no operator runs.
+//! Computes the state of a database without an operator.
 
 use std::collections::BTreeMap;
 
@@ -13,30 +13,30 @@ use crate::inventory::untold::forget_records;
 use crate::inventory::world::World;
 use crate::inventory::{Database, Group, Pod, PodId, Quorum, Writer, narrow};
 
-/// A workload of a database, and why it was taken for one.
+/// One workload of a database, and the reason it was detected as such.
 pub(super) struct Share<'s> {
     pub(super) set: Set<'s>,
     pub(super) engine: String,
     pub(super) part: Part,
-    /// How many pods it should have.
+    /// Desired number of pods.
     pub(super) size: u32,
-    /// Whether its pods also decide for the others.
+    /// Whether its pods also coordinate the other members.
     pub(super) decides: bool,
     pub(super) reason: String,
     pub(super) doubt: Option<String>,
 }
 
-/// The workloads of one database.
+/// The workloads of one database without an operator.
 pub(super) struct Release<'s> {
     pub(super) engine: String,
-    /// How many pods all of them should have.
+    /// Desired number of pods over all workloads.
     pub(super) size: u32,
     name: String,
     unit: String,
     pub(super) shares: Vec<Share<'s>>,
 }
 
-/// A member and the workload it is of.
+/// A member and the workload that it belongs to.
 pub(super) struct Member<'m> {
     pub(super) share: &'m Share<'m>,
     pub(super) id: PodId,
@@ -44,7 +44,7 @@ pub(super) struct Member<'m> {
 }
 
 impl Share<'_> {
-    /// Whether it is what a database has but one of.
+    /// Whether this is a core workload, of which a database has only one.
     fn is_core(&self) -> bool {
         match engine::way(&self.engine) {
             Way::Follow => part::is_primary(&self.engine, &self.set.words()),
@@ -55,8 +55,8 @@ impl Share<'_> {
 }
 
 impl<'s> Release<'s> {
-    /// The database of workloads of one release and engine. There are several where one chart is
-    /// in the release more than once; then their names tell them apart.
+    /// Groups the workloads of one Helm release and engine into databases. If the release includes
+    /// a chart more than once there are several, distinguished by workload name.
     pub(super) fn of_shares(shares: Vec<Share<'s>>) -> Vec<Self> {
         if shares.iter().filter(|it| it.is_core()).count() < 2 {
             return Self::new(shares, None).into_iter().collect();
@@ -91,7 +91,8 @@ impl<'s> Release<'s> {
         })
     }
 
-    /// The database; `all` are those of its namespace, some of which may decide for it.
+    /// Returns the database as a group. `all` holds the releases in its namespace, which may
+    /// include its Sentinels.
     pub(super) fn group(&self, world: &World<'_>, all: &[Self]) -> Option<Group> {
         let owner = &self.shares.first()?.set.owner;
         let mut members: Vec<PodId> = self.members().map(|it| it.id).collect();
@@ -162,7 +163,7 @@ impl<'s> Release<'s> {
         self.shares.iter().flat_map(of_share)
     }
 
-    /// How its members hold together. Those that decide for others vote.
+    /// Returns the replication model. Coordinators always use consensus.
     pub(super) fn way(&self) -> Way {
         match self.shares.first().map(|it| it.part) {
             Some(Part::Council) => Way::Vote,
@@ -170,7 +171,7 @@ impl<'s> Release<'s> {
         }
     }
 
-    /// Whether its members themselves agree on who is written to.
+    /// Whether the members elect the primary themselves.
     pub(super) fn elects(&self) -> bool {
         let inside = || self.shares.iter().all(|it| sentinel::runs_one(&it.set));
         self.way() != Way::Follow || (sentinel::is_watched(&self.engine) && inside())
@@ -179,11 +180,7 @@ impl<'s> Release<'s> {
     fn recognised_by(&self, writer: &Writer, promoted: bool) -> String {
         let reason = self.shares.first().map_or("", |it| &it.reason);
         let fixed = matches!(writer, Writer::Known(_)) && !promoted && self.members().count() > 1;
-        let note = if fixed {
-            "; nothing promotes another member"
-        } else {
-            ""
-        };
+        let note = if fixed { "; no automatic failover" } else { "" };
         format!("{reason}{note}")
     }
 
@@ -192,8 +189,8 @@ impl<'s> Release<'s> {
         role.doubt.clone().or_else(|| doubts.next())
     }
 
-    /// A member that holds the data is the writer when it is the only one. Of several, any may be
-    /// where something agrees on one; else one is, and nothing tells which.
+    /// Determines the primary. A sole data-bearing member is the primary. Among several, any member
+    /// may be if there is an election; otherwise one is, but it is unknown which.
     fn writer(&self, role: &Role, agreed: bool) -> Writer {
         let holds = |it: &Member<'_>| it.share.part != Part::Voter;
         let mut holders = self.members().filter(holds);
@@ -210,13 +207,13 @@ impl<'s> Release<'s> {
         }
     }
 
-    /// Whether a member is by its workload one that only follows.
+    /// Whether a member belongs to a replica-only workload.
     fn is_replica(&self, member: &Member<'_>) -> bool {
         let words = member.share.set.words();
         part::is_fixed(&self.engine, &words) && !part::is_primary(&self.engine, &words)
     }
 
-    /// Members that may take over from the writer and hold the data to do so.
+    /// Returns the data-bearing members that can take over from the primary.
     fn standbys(&self, writer: &Writer, promoted: bool) -> Vec<PodId> {
         let leads = |id: PodId| matches!(writer, Writer::Known(known) if known.contains(&id));
         let able = |it: &Member<'_>| promoted && it.share.part != Part::Voter && !leads(it.id);
@@ -234,8 +231,8 @@ impl<'s> Release<'s> {
         }
     }
 
-    /// Whether a database that only follows may be one that votes. A writer that moves within
-    /// MySQL may be that of a replication group, and so may one that nothing tells.
+    /// Whether a primary-replica database may in fact use consensus. A MySQL primary that can
+    /// change may belong to a replication group, and so may an unknown primary.
     fn may_vote(&self, writer: &Writer, moves: bool) -> bool {
         let groups = ["mariadb", "mysql"].contains(&self.engine.as_str());
         match writer {
@@ -244,7 +241,8 @@ impl<'s> Release<'s> {
         }
     }
 
-    /// More than half of the votes, and so many that one of them holds the data.
+    /// Returns a quorum of more than half of the votes that includes at least one data-bearing
+    /// member.
     fn majority(&self, votes: u32) -> Quorum {
         let voters = self.pods_of(|it| it.part == Part::Voter);
         if voters > votes / 2 {
@@ -253,8 +251,8 @@ impl<'s> Release<'s> {
         Quorum::Majority(votes)
     }
 
-    /// How many members may be lost of those that data is spread over: with three copies of each
-    /// piece, one; none where that leaves no majority.
+    /// Returns how many members of a sharded database may be lost: one, assuming three copies of
+    /// the data, or none if that would leave no majority.
     fn spare(&self, votes: u32) -> u32 {
         let deciding = self.pods_of(|it| it.decides);
         let decided = deciding == 0 || deciding > 2;
@@ -269,7 +267,7 @@ impl<'s> Release<'s> {
     fn unhealthy(&self, sentinels: Option<Sentinels>) -> Option<String> {
         let off = |it: &&Share<'_>| it.is_core() && it.set.is_scaled_to_nothing();
         let off = self.shares.iter().find(off).filter(|_| self.size > 0);
-        let off = off.map(|it| format!("its {} is scaled to no pod", it.set.owner.name));
+        let off = off.map(|it| format!("its workload {} is scaled to zero", it.set.owner.name));
         let mut members = self.members().peekable();
         let headless = members.peek().is_some() && members.all(|it| self.is_replica(&it));
         let headless = headless.then(|| "all of its pods are replicas".to_owned());

@@ -1,4 +1,4 @@
-//! The replica sets of Percona Server for MongoDB as a resource asks for them.
+//! Desired replica sets of a Percona Server for MongoDB resource.
 
 use serde_json::Value;
 
@@ -7,16 +7,16 @@ use crate::inventory::Pod;
 use crate::inventory::lenient::{count, list, text, truth};
 use crate::object::Object;
 
-/// How many members a replica set has that does not say.
+/// Default number of members in a replica set.
 pub(super) const SIZE: u32 = 3;
 
-/// The replica set of the config servers; its name is the operator's.
+/// Name of the config server replica set, which the operator fixes.
 pub(super) const CONFIG: &str = "cfg";
 
 pub(super) const REPLSET: &str = "app.kubernetes.io/replset";
 
-/// What the pods of a replica set can be: component, the field that describes them, the ending of
-/// their StatefulSet, and their container.
+/// A kind of pod in a replica set: its component label, spec field, StatefulSet name suffix and
+/// container.
 pub(super) struct Role {
     pub(super) component: &'static str,
     pub(super) field: &'static str,
@@ -49,7 +49,7 @@ pub(super) const HIDDEN: Role = Role {
     size: 1,
 };
 
-/// Holds the data and has no voice: neither its loss nor its presence counts for the others.
+/// Holds data but has no vote, so it does not affect the quorum.
 pub(super) const NON_VOTING: Role = Role {
     component: "nonVoting",
     field: "/nonvoting",
@@ -60,14 +60,14 @@ pub(super) const NON_VOTING: Role = Role {
 
 pub(super) const ROLES: &[Role] = &[MONGOD, ARBITER, HIDDEN, NON_VOTING];
 
-/// A replica set as a resource describes it, and its name.
+/// A replica set in the spec of a resource.
 pub(super) struct Replset {
     pub(super) name: String,
-    /// Where the resource describes it.
+    /// JSON pointer to its section of the spec.
     spec: String,
 }
 
-/// The replica sets of a resource, those of the config servers included.
+/// Returns the replica sets of a resource, including that of the config servers.
 pub(super) fn replsets(resource: &Value) -> Vec<Replset> {
     let written = list(resource, "/spec/replsets").iter().enumerate();
     let shard = |(index, replset): (usize, &Value)| Replset {
@@ -85,7 +85,7 @@ pub(super) fn replsets(resource: &Value) -> Vec<Replset> {
 }
 
 impl Replset {
-    /// How many pods of a role it asks for.
+    /// Returns the desired number of pods with `role`.
     pub(super) fn size(&self, resource: &Value, role: &Role) -> u32 {
         let field = format!("{}{}", self.spec, role.field);
         let arbiter = role.component == ARBITER.component;
@@ -96,14 +96,15 @@ impl Replset {
         count(resource, &format!("{field}/size")).unwrap_or(role.size)
     }
 
-    /// How many pods it asks for that vote: the data, hidden or not, and the arbiters.
+    /// Returns the desired number of voting pods: data-bearing members, hidden members and
+    /// arbiters.
     pub(super) fn voters(&self, resource: &Value) -> u32 {
         let voters = [MONGOD, ARBITER, HIDDEN];
         let sizes = voters.iter().map(|role| self.size(resource, role));
         sizes.fold(0, u32::saturating_add)
     }
 
-    /// The votes of members elsewhere, of which nothing is known.
+    /// Returns the votes of external members, whose state is unknown.
     pub(super) fn elsewhere(&self, resource: &Value) -> u32 {
         let nodes = list(resource, &format!("{}/externalNodes", self.spec)).iter();
         let votes = nodes.map(|node| count(node, "/votes").unwrap_or(1));
@@ -111,7 +112,7 @@ impl Replset {
     }
 }
 
-/// Every unit of a resource, and how many members it should have.
+/// Returns the name and desired size of each unit of a resource.
 pub(super) fn asked(resource: &Value) -> Vec<(String, u32)> {
     let units = |replset: Replset| {
         let silent = replset.size(resource, &NON_VOTING);
@@ -126,7 +127,7 @@ pub(super) fn without_votes(replset: &str) -> String {
     format!("{replset} {}", NON_VOTING.component)
 }
 
-/// The pods of every replica set, and the proxies before them.
+/// Returns the pods of all replica sets and the mongos proxies.
 pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
     if truth(resource, "/spec/pause") {

@@ -1,4 +1,4 @@
-//! Jobs that restore a database, of which nothing tells but what their user says.
+//! Jobs that restore a database. They can be identified only by a user's annotation.
 
 use super::backup::{Success, named};
 use super::cron_job::names;
@@ -7,20 +7,20 @@ use crate::inventory::lenient::{condition, instant, truth};
 use crate::inventory::world::World;
 use crate::object::Object;
 
-/// The annotation of a Job that restores the databases it names, `namespace/name` each.
+/// Annotation on a Job that lists the databases it restores, each as `namespace/name`.
 pub(super) const RESTORES: &str = "firebreak.dev/restores";
 
 /// The Jobs that restore one database.
 pub(super) struct RestoreJobs<'j>(Vec<&'j Object>);
 
 impl<'j> RestoreJobs<'j> {
-    /// Those that say that they restore a database of one of these names.
+    /// Returns the Jobs whose annotation lists a database with one of `database_names`.
     pub(super) fn marked(world: &World<'j>, place: &str, all: &[&str]) -> Self {
         let says = |it: &&Object| names(it.annotation(RESTORES), place, all);
         Self(world.all(JOB).filter(says).collect())
     }
 
-    /// The restores that succeeded.
+    /// Returns the successful restores.
     pub(super) fn successes(&self) -> Vec<Success> {
         let complete = self.0.iter().filter(|it| is(it, "Complete"));
         let success = |it: &&Object| Success {
@@ -30,7 +30,7 @@ impl<'j> RestoreJobs<'j> {
         complete.map(success).collect()
     }
 
-    /// One that goes on, or is about to.
+    /// Describes a Job that is running or about to start.
     pub(super) fn running(&self) -> Option<String> {
         let ended = |it: &Object| is(it, "Complete") || is(it, "Failed");
         let stays = |it: &Object| !truth(it.value(), "/spec/suspend") && !it.is_leaving();
@@ -40,7 +40,7 @@ impl<'j> RestoreJobs<'j> {
     }
 }
 
-/// Whether a Job is one that restores a database.
+/// Whether a Job is annotated as restoring a database.
 pub(super) fn restores(object: &Object) -> bool {
     object.annotation(RESTORES).is_some()
 }

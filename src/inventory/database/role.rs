@@ -1,32 +1,35 @@
-//! Which members of a database without an operator say that they are written to.
+//! Finds the primary of a database without an operator from its labels.
 
 use super::part;
 use super::release::{Member, Release};
 use crate::inventory::PodId;
 use crate::inventory::world::World;
 
-/// The annotation that names the label of the writer, `key=value`.
+/// Annotation that names the primary's label, as `key=value`.
 pub const ROLE_LABEL: &str = "firebreak.dev/role-label";
-/// Values of role labels that mean the writer.
+/// Role label values that mean primary.
 const WRITERS: &[&str] = &["primary", "master", "leader"];
 
-/// What labels say of the writer.
+/// The primary according to labels.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Role {
-    /// The members that are the writer by a label.
+    /// Members labelled as primary.
     pub(super) writers: Vec<PodId>,
-    /// Whether that label moves when another member becomes the writer.
+    /// Whether the label moves to the new primary on failover.
     pub(super) moves: bool,
-    /// Why what its user says cannot be understood.
+    /// Why the user's role label annotation is invalid.
     pub(super) doubt: Option<String>,
 }
 
-/// What labels say of the writer. Where something elects it, a label that never moves says nothing.
+/// Determines the primary from labels. If the primary is elected, a label that never moves is
+/// ignored.
 pub(super) fn role(release: &Release<'_>, world: &World<'_>, elected: bool) -> Role {
     if let Some(mark) = mark(release, world) {
         let Some((key, value)) = mark.split_once('=') else {
             return Role {
-                doubt: Some(format!("its {ROLE_LABEL} is \"{mark}\", not key=value")),
+                doubt: Some(format!(
+                    "its {ROLE_LABEL} is \"{mark}\", expected key=value"
+                )),
                 ..Role::default()
             };
         };
@@ -41,7 +44,7 @@ pub(super) fn role(release: &Release<'_>, world: &World<'_>, elected: bool) -> R
     role
 }
 
-/// What its user says.
+/// Returns the user's role label annotation, from the workload or its namespace.
 fn mark(release: &Release<'_>, world: &World<'_>) -> Option<String> {
     let mark = |set: &super::set::Set<'_>| {
         let own = set.own_mark(ROLE_LABEL).map(str::to_owned);
@@ -50,7 +53,8 @@ fn mark(release: &Release<'_>, world: &World<'_>) -> Option<String> {
     release.shares.iter().find_map(|it| mark(&it.set))
 }
 
-/// The members of which `way` tells that they are the writer, and whether that moves.
+/// Collects the members for which `check` returns `Some`. The value is whether the member's label
+/// moves on failover.
 fn told(release: &Release<'_>, way: impl Fn(&Member<'_>) -> Option<bool>) -> Role {
     let found = release.members().filter_map(|it| Some((it.id, way(&it)?)));
     let found: Vec<(PodId, bool)> = found.collect();
@@ -61,8 +65,8 @@ fn told(release: &Release<'_>, way: impl Fn(&Member<'_>) -> Option<bool>) -> Rol
     }
 }
 
-/// Whether a label of a member, or of its workload, says that it is the writer, and if so whether
-/// that may move.
+/// Returns `Some` if a label on the member or its workload marks it as primary. The value is
+/// whether that label can move.
 fn by_role(member: &Member<'_>) -> Option<bool> {
     let set = &member.share.set;
     let mut labels = member.pod.labels.iter();
@@ -71,15 +75,15 @@ fn by_role(member: &Member<'_>) -> Option<bool> {
     of_pod.or_else(|| says_writer("role", set.own_label("role")).then_some(false))
 }
 
-/// Whether a label says that whatever bears it is, or is for, the writer.
+/// Whether a label marks an object as the primary, or as serving the primary.
 pub(in crate::inventory) fn says_writer(key: &str, value: &str) -> bool {
     let says_role = key == "role" || key.ends_with("/role") || key.ends_with("-role");
     let writer = WRITERS.iter().any(|word| value.eq_ignore_ascii_case(word));
     (says_role && writer) || (key == "isMaster" && value == "true")
 }
 
-/// The members of workloads that are the writer by the component of a chart, which never moves. Each workload is asked
-/// once, not for each member: it may look through all of its pods for an answer.
+/// Returns the members of workloads whose chart component is a fixed primary. Each workload is
+/// checked once instead of once per member, because the check may scan all of its pods.
 fn by_chart(release: &Release<'_>) -> Role {
     let shares = release.shares.iter();
     let primary = shares.filter(|it| part::is_primary(&release.engine, &it.set.words()));

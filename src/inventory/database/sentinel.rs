@@ -1,4 +1,4 @@
-//! Sentinels: those that decide for Redis and Valkey, by a majority, who is written to.
+//! Sentinels, which elect the primary of Redis and Valkey by majority.
 
 use serde_json::Value;
 
@@ -9,13 +9,13 @@ use super::set::Set;
 use crate::inventory::lenient::list;
 use crate::inventory::narrow;
 
-/// Engines that do not promote a replica by themselves, and that Sentinels do it for.
+/// Engines that rely on Sentinels for failover.
 const WATCHED: [&str; 2] = ["redis", "valkey"];
 const PORT: u32 = 26379;
-/// Words in a command that start one.
+/// Command arguments that start a Sentinel.
 const COMMANDS: [&str; 3] = ["redis-sentinel", "valkey-sentinel", "--sentinel"];
 
-/// The Sentinels that watch over a database.
+/// The Sentinels that monitor a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Sentinels {
     healthy: u32,
@@ -23,12 +23,12 @@ pub(super) struct Sentinels {
 }
 
 impl Sentinels {
-    /// Whether they are enough to promote a replica.
+    /// Whether enough Sentinels are healthy to promote a replica.
     pub(super) fn stand(self) -> bool {
         self.healthy > self.size / 2
     }
 
-    /// Why they would promote none.
+    /// Returns why the Sentinels cannot promote a replica.
     pub(super) fn too_few(self) -> Option<String> {
         let Self { healthy, size } = self;
         let why = format!(
@@ -38,17 +38,17 @@ impl Sentinels {
     }
 }
 
-/// Whether it needs Sentinels for another member to take over.
+/// Whether `engine` needs Sentinels for failover.
 pub(super) fn is_watched(engine: &str) -> bool {
     WATCHED.contains(&engine)
 }
 
-/// Whether the pods of a workload are Sentinels and no database.
+/// Whether a workload runs only Sentinels and no database server.
 pub(super) fn is_sentinel(set: &Set<'_>, engine: Option<&str>) -> bool {
     engine == Some(SENTINEL) || (runs_one(set) && !set.programs().iter().any(serves))
 }
 
-/// Whether a container is a server that holds data.
+/// Whether a container is a data server.
 fn serves(program: &Program) -> bool {
     let name = &program.name;
     let called = WATCHED.iter().any(|it| name.contains(it)) && !name.contains("exporter");
@@ -56,13 +56,14 @@ fn serves(program: &Program) -> bool {
     !program.sentinel && (called || runs || program.listens(6379))
 }
 
-/// Whether its pods run a Sentinel, beside a database or alone.
+/// Whether a workload's pods run a Sentinel, alone or as a sidecar.
 pub(super) fn runs_one(set: &Set<'_>) -> bool {
     set.programs().iter().any(|it| it.sentinel)
 }
 
-/// A Sentinel listens at its port, or is called so and runs what Sentinels are made of. Other
-/// programs of that name exist, and clients name theirs in their arguments.
+/// Whether a container is a Sentinel: it listens on the Sentinel port, or it has a matching name or
+/// command and a Redis or Valkey image. The image matters because unrelated software has the same
+/// name, and clients mention their Sentinel in their arguments.
 pub(super) fn is_one(program: &Program, container: &Value) -> bool {
     let image = by_image(&program.image);
     let made_of =
@@ -72,7 +73,7 @@ pub(super) fn is_one(program: &Program, container: &Value) -> bool {
     program.listens(PORT) || (made_of && (called || starts()))
 }
 
-/// The words in the command of a container that start a Sentinel.
+/// Returns the tokens in a container's command and arguments that start a Sentinel.
 pub(super) fn starting(container: &Value) -> impl Iterator<Item = &str> {
     let command = list(container, "/command").iter();
     let words = command
@@ -82,8 +83,9 @@ pub(super) fn starting(container: &Value) -> impl Iterator<Item = &str> {
     words.filter(|word| COMMANDS.iter().any(|it| word.ends_with(it)))
 }
 
-/// The Sentinels of a database among `all` of its namespace: those of its release, else the only ones
-/// beside the only database they may be of.
+/// Finds the Sentinels of a database among `all` releases in its namespace. Prefers those of the
+/// same Helm release. Otherwise, a sole set of Sentinels is matched to a sole Redis or Valkey
+/// database.
 pub(super) fn of(release: &Release<'_>, all: &[Release<'_>]) -> Option<Sentinels> {
     let sentinels = || all.iter().filter(|it| it.engine == SENTINEL);
     let instance = release.instance();

@@ -1,4 +1,4 @@
-//! The pods of one workload, and what they and it say of themselves.
+//! The pods of one workload, with their labels, annotations and volumes.
 
 use std::collections::BTreeMap;
 
@@ -10,28 +10,28 @@ use crate::inventory::{Facts, Owner, Pod, PodId, narrow};
 
 use super::program::Program;
 
-/// Labels that tell the parts of a release apart.
+/// Labels that distinguish the components of a Helm release.
 pub(super) const COMPONENTS: [&str; 2] = ["app.kubernetes.io/component", "component"];
-/// Labels that name a release.
+/// Labels that name a Helm release.
 pub(super) const INSTANCES: [&str; 2] = ["app.kubernetes.io/instance", "release"];
 /// Labels that may name an engine.
 pub(super) const NAMES: [&str; 3] = ["app.kubernetes.io/name", "app", "k8s-app"];
 
-/// Workloads that end when their work is done.
+/// Workload kinds that run to completion.
 const WORK: [&str; 3] = ["CronJob", "Job", "Workflow"];
 
-/// The pods of one workload that no operator's database claims.
+/// The pods of one workload that belong to no operator-managed database.
 pub(super) struct Set<'s> {
     pub(super) namespace: &'s str,
     pub(super) owner: Owner,
     workload: Option<&'s Workload>,
-    /// What tells the most about all of them: the workload's template, else one of them.
+    /// Best description of all pods: the workload's template, or else one of the pods.
     template: Option<&'s Facts>,
     pub(super) pods: Vec<(PodId, &'s Pod)>,
 }
 
-/// Every workload with pods that no database claims, and every StatefulSet and Deployment without pods
-/// that nothing controls.
+/// Returns every workload with unclaimed pods, plus every StatefulSet and Deployment that has no
+/// pods and no controller.
 pub(super) fn sets<'s>(world: &World<'s>, pods: &'s [Pod], claimed: &[bool]) -> Vec<Set<'s>> {
     let mut workloads = BTreeMap::<(&str, Owner), Vec<(PodId, &Pod)>>::new();
     for kind in [STATEFUL_SET, DEPLOYMENT] {
@@ -81,23 +81,23 @@ impl<'s> Set<'s> {
         }
     }
 
-    /// Its pods, with their ids.
+    /// Returns the pods with their IDs.
     pub(super) fn members(&self) -> impl Iterator<Item = (PodId, &'s Pod)> {
         self.pods.iter().copied()
     }
 
-    /// How many pods it should have.
+    /// Returns the desired number of pods.
     pub(super) fn size(&self, world: &World<'_>) -> u32 {
         let present = self.pods.len();
         workload::size(world, self.namespace, &self.owner, present).max(narrow(present))
     }
 
-    /// Whether it is told to have no pods.
+    /// Whether the workload is scaled to zero.
     pub(super) fn is_scaled_to_nothing(&self) -> bool {
         self.workload.is_some_and(|it| it.replicas == Some(0))
     }
 
-    /// Whether its pods end when their work is done.
+    /// Whether the pods run to completion.
     pub(super) fn is_work(&self) -> bool {
         let ends = |(_, pod): &(PodId, &Pod)| pod.restart_policy != "Always";
         WORK.contains(&self.owner.kind.as_str()) || self.pods.iter().any(ends)
@@ -107,7 +107,8 @@ impl<'s> Set<'s> {
         self.owner.kind == "StatefulSet"
     }
 
-    /// A label of its pods, else of its template, else of the workload; empty when there is none.
+    /// Returns a label from the pods, the template or the workload, in that order. Empty if it is
+    /// not set.
     pub(super) fn label(&self, key: &str) -> &'s str {
         let of_pods = self.pods.iter().map(|(_, pod)| pod.label(key));
         let of_workload = self.workload.and_then(|it| it.labels.get(key));
@@ -116,35 +117,35 @@ impl<'s> Set<'s> {
         all.find(|it| !it.is_empty()).unwrap_or_default()
     }
 
-    /// A label of the workload itself.
+    /// Returns a label of the workload object.
     pub(super) fn own_label(&self, key: &str) -> &'s str {
         self.workload
             .and_then(|it| it.labels.get(key))
             .unwrap_or_default()
     }
 
-    /// The first of these labels that it has.
+    /// Returns the value of the first of `keys` that is set.
     pub(super) fn first_label(&self, keys: &[&str]) -> &'s str {
         let values = keys.iter().map(|key| self.label(key));
         let mut values = values.filter(|value| !value.is_empty());
         values.next().unwrap_or_default()
     }
 
-    /// A label that its template gives to every pod.
+    /// Returns a label of the pod template.
     fn of_template(&self, key: &str) -> Option<&'s str> {
         self.template?.labels.get(key)
     }
 
-    /// The words that say which part of a release it is.
+    /// Returns the label values that identify the workload's component in its release.
     pub(super) fn words(&self) -> Vec<&'s str> {
         let components = COMPONENTS.iter().map(|key| self.label(key));
-        // A role that moves from pod to pod is no part.
+        // A role label that moves between pods does not identify a component.
         let role = self.workload.and_then(|_| self.of_template("role"));
         let words = components.chain(role);
         words.filter(|word| !word.is_empty()).collect()
     }
 
-    /// What its user says of it: an annotation or label of a pod or of the workload.
+    /// Returns a user's annotation or label from a pod or the workload.
     pub(super) fn own_mark(&self, key: &str) -> Option<&'s str> {
         let pod = |pod: &'s Pod| pod.annotations.get(key).or_else(|| pod.labels.get(key));
         let pods = self.pods.iter().filter_map(|it| pod(it.1));
@@ -153,7 +154,7 @@ impl<'s> Set<'s> {
         all.find(|it| !it.is_empty())
     }
 
-    /// What its user says of everything in the namespace.
+    /// Returns a user's annotation or label from the Namespace.
     pub(super) fn namespace_mark<'w>(&self, world: &World<'w>, key: &str) -> Option<&'w str> {
         let namespace = world.store.namespaces.get(self.namespace)?;
         let own = namespace.annotations.get(key);
@@ -161,7 +162,8 @@ impl<'s> Set<'s> {
             .map(String::as_str)
     }
 
-    /// What its user says of it and of each of its pods by an annotation, of those that stay.
+    /// Returns the values of an annotation on the workload and its pods, skipping objects that are
+    /// being deleted.
     pub(super) fn said(&self, world: &World<'s>, key: &str) -> Vec<&'s str> {
         let workload = self.workload.filter(|it| !it.leaves);
         let workload = workload.and_then(|it| it.annotations.get(key));
@@ -172,19 +174,19 @@ impl<'s> Set<'s> {
         workload.into_iter().chain(pods).collect()
     }
 
-    /// Whether its template gives every pod this label, so that it never moves. What is not known
-    /// to move is fixed.
+    /// Whether the pod template sets this label, so that it never moves between pods. Without a
+    /// template, the label is assumed to be static.
     pub(super) fn fixes(&self, key: &str) -> bool {
         let template = self.workload.and_then(|it| it.template.as_deref());
         template.is_none_or(|template| template.labels.contains_key(key))
     }
 
-    /// What its containers run.
+    /// Returns the containers of the pods.
     pub(super) fn programs(&self) -> &'s [Program] {
         self.template.map_or(&[], |it| it.programs.as_slice())
     }
 
-    /// The claims of one of its pods. Of a pod that is not there they are those of its template.
+    /// Returns the PVC names of one of the pods. An assumed pod has those of the template.
     pub(super) fn claims(&self, pod: &Pod) -> Vec<String> {
         let described = if pod.assumed {
             self.template
@@ -201,19 +203,19 @@ impl<'s> Set<'s> {
         all
     }
 
-    /// The names of the claims that its workload makes for each pod.
+    /// Returns the names of the workload's `volumeClaimTemplates`.
     fn own_claims(&self) -> &'s [Text] {
         self.workload.map_or(&[], |it| &it.claims)
     }
 
-    /// Whether its pods have volumes that outlive them.
+    /// Whether the pods have persistent volumes.
     pub(super) fn keeps_data(&self) -> bool {
         let of_template = self.template.is_some_and(|it| !it.claims.is_empty());
         let mut pods = self.pods.iter();
         !self.own_claims().is_empty() || of_template || pods.any(|(_, pod)| !pod.claims.is_empty())
     }
 
-    /// When its workload was made.
+    /// Returns the creation time of the workload.
     pub(super) fn created(&self) -> Option<jiff::Timestamp> {
         self.workload?.created
     }

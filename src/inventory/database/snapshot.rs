@@ -1,4 +1,4 @@
-//! Snapshots of the volumes of a database.
+//! VolumeSnapshots as database backups.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,11 @@ use crate::inventory::lenient::{instant, text, truth};
 use crate::inventory::world::World;
 use crate::object::Object;
 
-/// The backup that snapshots make of a database.
+/// Returns the backup formed by snapshots of the database's volumes.
 ///
-/// Of a member each volume must be snapshotted, and the oldest of these snapshots counts. Members
-/// that each hold everything need one such member; where data is spread over them, all of them.
+/// A member is covered if each of its volumes has a snapshot, and the oldest of those determines
+/// the time. If every member holds all the data, one covered member is enough. If the data is
+/// sharded, all must be covered.
 pub(super) fn backups(world: &World<'_>, release: &Release<'_>) -> Option<Success> {
     let taken = newest(world, release.namespace());
     let of_claim = |claim: &String| taken.get(claim.as_str()).copied();
@@ -38,7 +39,7 @@ pub(super) fn backups(world: &World<'_>, release: &Release<'_>) -> Option<Succes
     })
 }
 
-/// When each claim was last snapshotted, of snapshots that can be used.
+/// Returns the time of the newest usable snapshot of each PVC.
 fn newest<'w>(world: &World<'w>, place: &str) -> BTreeMap<&'w str, Timestamp> {
     let usable = |it: &&Object| truth(it.value(), "/status/readyToUse") && !it.is_leaving();
     let snapshots = world.within(VOLUME_SNAPSHOT, place);

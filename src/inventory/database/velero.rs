@@ -1,4 +1,4 @@
-//! What Velero backs up and restores, whole namespaces at a time.
+//! Velero backups and restores, which cover entire namespaces.
 
 use serde_json::Value;
 
@@ -8,7 +8,7 @@ use crate::inventory::lenient::{instant, list, text, truth};
 use crate::inventory::world::World;
 use crate::object::Object;
 
-/// Phases in which nothing more is done.
+/// Terminal phases.
 const ENDED: &[&str] = &[
     "Completed",
     "Deleting",
@@ -16,14 +16,14 @@ const ENDED: &[&str] = &[
     "FailedValidation",
     "PartiallyFailed",
 ];
-/// Phases in which a restore has changed what is there.
+/// Phases in which a restore has modified the cluster.
 const RESTORED: &[&str] = &["Completed", "PartiallyFailed"];
-/// Where it is said which namespaces are in it, and which are left out.
+/// Pointers to the included and the excluded namespaces.
 const NAMESPACES: [&str; 2] = ["/spec/includedNamespaces", "/spec/excludedNamespaces"];
-/// What must be among the resources for data to be kept.
+/// Resources that must be included for data to be backed up.
 const VOLUMES: [&str; 2] = ["persistentvolumeclaims", "persistentvolumes"];
-/// Filters by which resources may be left out: those that must hold the volumes, and those that
-/// must not.
+/// Include filters, each with the resources that it must list. The exclude filters below must not
+/// list them.
 const INCLUDED: &[(&str, &[&str])] = &[
     ("/spec/includedResources", &VOLUMES),
     (
@@ -40,14 +40,15 @@ const EXCLUDED: &[&str] = &[
     "/spec/excludedNamespaceScopedResources",
     "/spec/excludedClusterScopedResources",
 ];
-/// Fields by which some volumes may be left out, nobody can tell which.
+/// Fields that may exclude some volumes, with no way to determine which.
 const SELECTORS: &[&str] = &[
     "/spec/labelSelector",
     "/spec/orLabelSelectors",
     "/spec/resourcePolicy",
 ];
 
-/// What Velero did to a namespace, or may have done: a pattern in its lists may mean this one.
+/// Velero backups and restores that may affect a namespace. A pattern in a namespace list counts as
+/// a possible match.
 pub(super) struct Velero<'v> {
     place: String,
     backups: Vec<&'v Object>,
@@ -68,13 +69,13 @@ impl<'v> Velero<'v> {
         }
     }
 
-    /// The backups that hold its volumes for certain.
+    /// Returns the backups that are certain to include the namespace's volumes.
     pub(super) fn successes(&self) -> Vec<Success> {
         let certain = |it: &&&Object| !it.is_leaving() && is_in(it.value(), &self.place);
         complete(self.backups.iter().filter(certain))
     }
 
-    /// The restores after which it may hold other data than before.
+    /// Returns the restores that may have changed the namespace's data.
     pub(super) fn restores(&self) -> Vec<Success> {
         let done = self
             .restores
@@ -83,25 +84,25 @@ impl<'v> Velero<'v> {
         done.map(|it| success(it)).collect()
     }
 
-    /// The restores that brought back its volumes for certain.
+    /// Returns the restores that are certain to have restored the namespace's volumes.
     pub(super) fn proofs(&self) -> Vec<Success> {
         let certain =
             |it: &&&Object| is_in(it.value(), &self.place) || is_mapped_to(it.value(), &self.place);
         complete(self.restores.iter().filter(certain))
     }
 
-    /// A backup or a restore that goes on.
+    /// Describes a backup or restore that is in progress.
     pub(super) fn running(&self) -> Option<String> {
         let mut all = self.restores.iter().chain(&self.backups);
         let running = all.find(|it| !ENDED.contains(&phase(it)))?;
         Some(match phase(running) {
-            "" => format!("{} of Velero has not begun", named(running)),
-            phase => format!("{} of Velero is \"{phase}\"", named(running)),
+            "" => format!("Velero {} has not started", named(running)),
+            phase => format!("Velero {} is \"{phase}\"", named(running)),
         })
     }
 }
 
-/// Those that succeeded, with the volumes.
+/// Returns the operations that completed and include volumes.
 fn complete<'o>(objects: impl Iterator<Item = &'o &'o Object>) -> Vec<Success> {
     let complete = objects.filter(|it| phase(it) == "Completed" && holds_volumes(it.value()));
     complete.map(|it| success(it)).collect()
@@ -109,7 +110,7 @@ fn complete<'o>(objects: impl Iterator<Item = &'o &'o Object>) -> Vec<Success> {
 
 fn success(object: &Object) -> Success {
     Success {
-        what: format!("{} of Velero", named(object)),
+        what: format!("Velero {}", named(object)),
         at: instant(object.value(), "/status/completionTimestamp"),
     }
 }
@@ -118,7 +119,7 @@ fn phase(object: &Object) -> &str {
     text(object.value(), "/status/phase")
 }
 
-/// The words of a list.
+/// Returns the strings in the list at `pointer`.
 fn words<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
     list(object, pointer)
         .iter()
@@ -126,29 +127,29 @@ fn words<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
         .collect()
 }
 
-/// Whether a backup or a restore is of a namespace for certain.
+/// Whether a backup or restore is certain to include a namespace.
 fn is_in(object: &Value, place: &str) -> bool {
     let [included, excluded] = NAMESPACES.map(|pointer| words(object, pointer));
     (included.is_empty() || names(&included, place)) && !may_name(&excluded, place)
 }
 
-/// Whether a backup or a restore may be of a namespace.
+/// Whether a backup or restore may include a namespace.
 fn may_be_in(object: &Value, place: &str) -> bool {
     let [included, excluded] = NAMESPACES.map(|pointer| words(object, pointer));
     (included.is_empty() || may_name(&included, place)) && !names(&excluded, place)
 }
 
-/// Whether a list names a namespace, by `*` as well.
+/// Whether a list contains a namespace or `*`.
 fn names(list: &[&str], place: &str) -> bool {
     list.iter().any(|it| *it == place || *it == "*")
 }
 
-/// Whether a list names a namespace, or has a pattern that may mean it.
+/// Whether a list contains a namespace, or a pattern that may match it.
 fn may_name(list: &[&str], place: &str) -> bool {
     list.iter().any(|it| *it == place || it.contains('*'))
 }
 
-/// Whether a restore puts something into a namespace by another name.
+/// Whether a restore's `namespaceMapping` targets a namespace.
 fn is_mapped_to(restore: &Value, place: &str) -> bool {
     let mapping = restore.pointer("/spec/namespaceMapping");
     let mapping = mapping.and_then(Value::as_object).into_iter().flatten();
@@ -157,7 +158,7 @@ fn is_mapped_to(restore: &Value, place: &str) -> bool {
         .any(|(_, to)| to.as_str() == Some(place))
 }
 
-/// Whether a backup or a restore is of the data and not only of the objects, as far as its spec tells.
+/// Whether the spec of a backup or restore includes volume data and not only API objects.
 fn holds_volumes(backup: &Value) -> bool {
     let included = INCLUDED.iter().all(|(pointer, wanted)| {
         let said = words(backup, pointer);

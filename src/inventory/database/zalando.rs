@@ -1,4 +1,5 @@
-//! postgresql of Zalando's operator: a leader and followers in one StatefulSet, kept by Patroni.
+//! Zalando's `postgresql` resource: a leader and its replicas in one StatefulSet, managed by
+//! Patroni.
 
 use serde_json::{Value, json};
 
@@ -35,16 +36,16 @@ pub(super) const FAMILY: Family = Family {
 const INSTANCES: &str = "/spec/numberOfInstances";
 const STATE: &str = "/status/PostgresClusterStatus";
 
-/// What the operator is configured to call things, by the one configuration of a cluster. One that
-/// is kept elsewhere cannot be seen: then its defaults count.
+/// Label and object names from the cluster's single OperatorConfiguration. Configuration stored
+/// elsewhere is not visible, so the defaults apply in that case.
 struct Names<'w> {
-    /// The labels of every pod of a database, a map.
+    /// Map of the labels on every database pod.
     labels: Option<&'w Value>,
-    /// The label that names the resource.
+    /// Key of the label that names the resource.
     cluster: &'w str,
-    /// The label that tells the role.
+    /// Key of the role label.
     role: &'w str,
-    /// How the name of a CronJob begins that makes logical backups.
+    /// Name prefix of logical backup CronJobs.
     dump: &'w str,
 }
 
@@ -78,8 +79,8 @@ impl<'w> Names<'w> {
     }
 }
 
-/// By the labels, which proxies and backups have only in part; or because the StatefulSet is the
-/// one of a resource, whatever its labels are.
+/// Returns the cluster of a member. A pod is a member if its StatefulSet is named after a resource,
+/// whatever its labels, or if it has all the labels. Proxies and backups have only some of them.
 fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let by_set = pod.owner.as_ref().filter(|it| it.kind == "StatefulSet");
     let by_set = by_set.map(|it| it.name.as_str()).filter(|name| {
@@ -116,7 +117,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
     }
 }
 
-/// The word of the status may be old: with a member lost it still says that all runs.
+/// Returns why the database is unhealthy. The status may be stale: it still reports Running after a
+/// member is lost.
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let unhealthy = patroni::unhealthy(evidence);
     if unhealthy.is_some() || !evidence.has_status() {
@@ -129,8 +131,9 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let ready = evidence.those(|pod| pod.healthy).len();
     let ready = crate::inventory::narrow(ready);
     let size = evidence.size;
-    (ready < size)
-        .then(|| format!("{ready} of its {size} instances are ready, although it says \"{state}\""))
+    (ready < size).then(|| {
+        format!("{ready} of its {size} instances are ready, although its status is \"{state}\"")
+    })
 }
 
 fn busy(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<String> {
@@ -144,9 +147,9 @@ fn busy(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<String> {
     runs.then(|| format!("CronJob {} is running", dump.reference().name))
 }
 
-/// The CronJob that makes logical backups.
+/// Returns the logical backup CronJob.
 fn dumps<'e>(evidence: &Evidence<'e>, names: &Names<'_>) -> Option<&'e Object> {
-    // The operator cuts names that Kubernetes would refuse.
+    // The operator truncates names that Kubernetes would reject.
     const LONGEST: usize = 52;
     let name = format!("{}{}", names.dump, evidence.name);
     let short: String = name.chars().take(LONGEST).collect();
@@ -158,7 +161,7 @@ fn dumps<'e>(evidence: &Evidence<'e>, names: &Names<'_>) -> Option<&'e Object> {
     evidence.world.find(CRON_JOB, evidence.namespace, name)
 }
 
-/// The newest logical backup, or what somebody attests. Of physical ones nothing can be seen.
+/// Returns the newest logical or user-attested backup. Physical backups are not visible.
 fn backup(evidence: &Evidence<'_>, names: &Names<'_>) -> Backup {
     let dump = dumps(evidence, names).and_then(|dump| {
         let at = instant(dump.value(), "/status/lastSuccessfulTime")?;
@@ -171,21 +174,21 @@ fn backup(evidence: &Evidence<'_>, names: &Names<'_>) -> Backup {
         .collect();
     match newest(evidence, &backups, &[]) {
         Backup::Never => Backup::Unknown(format!(
-            "its operator does not tell of physical backups; let what makes them annotate it with \
-             {LAST_BACKUP}"
+            "its operator does not report physical backups; have the backup tool annotate the \
+             database with {LAST_BACKUP}"
         )),
         known @ (Backup::At(_) | Backup::Unknown(_)) => known,
     }
 }
 
-/// When a backup of this database was last made into another one that serves. One that names no instant was
-/// copied from its running leader, which says nothing of backups.
+/// Returns when a backup of this database was last restored into another one that is running. A
+/// clone without a timestamp is copied from the running leader, so it proves nothing about backups.
 fn restored(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<Timestamp> {
     let own = text(evidence.value(), "/metadata/uid");
     latest(evidence, FAMILY.resource, |it| {
         let value = it.value();
         let clone = |field: &str| text(value, &format!("/spec/clone/{field}"));
-        // A path of its own may lead to the backups of any database.
+        // A custom WAL path may point to the backups of any database.
         let path = clone("s3_wal_path");
         let of_this = clone("cluster") == evidence.name && clone("uid") == own && !own.is_empty();
         let from_backup = !clone("timestamp").is_empty() && (path.is_empty() || path.contains(own));
@@ -193,7 +196,8 @@ fn restored(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<Timestamp> {
     })
 }
 
-/// Whether a database is up: it says so, and has a leader, which it does not before it is restored.
+/// Whether a database is up: its status is Running and it has a leader, which it lacks until the
+/// restore has finished.
 fn serves(evidence: &Evidence<'_>, names: &Names<'_>, other: &Object) -> bool {
     let leads = |pod: &Pod| {
         let of_it = pod.label(names.cluster) == other.reference().name;
@@ -250,7 +254,7 @@ fn instances(object: &Object) -> Vec<Pod> {
     (0..asked(resource, INSTANCES, 1)).map(pod).collect()
 }
 
-/// What switches a proxy on, and what its Deployment is called.
+/// Connection poolers: the field that enables each, and the suffix of its Deployment.
 const POOLERS: &[(&str, &str)] = &[
     ("/spec/enableConnectionPooler", "pooler"),
     ("/spec/enableReplicaConnectionPooler", "pooler-repl"),
