@@ -107,7 +107,7 @@ fuzz: ## feed every reader whatever a fuzzer makes up, for SECONDS (60) each; TA
 	  -dict=$(firstword $(wildcard fuzz/$(target).dict) fuzz/objects.dict) -max_len=24000 -timeout=10 -max_total_time=$(SECONDS);)
 
 # The code that decides.
-PARTS ?= src/backup src/blast src/fault src/policy src/schedule
+PARTS ?= src/backup src/blast src/fault src/policy src/run
 
 mutants: ## change the code that decides one place at a time, and name each change that no quick test notices; PARTS names some of it, such as src/blast (all takes an hour), and AGAIN=1 tries only those that were not noticed the last time
 	target="$${CARGO_TARGET_DIR:-target}"; export FIREBREAK_CASES="$${FIREBREAK_CASES:-2000}"; \

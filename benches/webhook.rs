@@ -22,12 +22,13 @@ use firebreak::cli::demo::client::Client;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::manifest::Reader;
 use firebreak::inventory::{Inventory, Origin};
+use firebreak::k8s::view::View;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::server::admission::{self, Guard};
-use firebreak::server::certs::Throwaway;
-use firebreak::server::listener::{Bounds, Listener, Phase};
-use firebreak::server::view::View;
+use firebreak::tls::Throwaway;
+use firebreak::webhook::handlers;
+use firebreak::webhook::handlers::Guard;
+use firebreak::webhook::listener::{Bounds, Listener, Phase};
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -203,7 +204,7 @@ fn main() {
     let bare = Router::new().route("/validate", post(allow));
     let routes = [bare]
         .into_iter()
-        .chain(guards.map(|guard| admission::router(Arc::new(guard))));
+        .chain(guards.map(|guard| handlers::router(Arc::new(guard))));
     let urls: Vec<String> = routes
         .map(|routes| serve(&runtime, &certificate, routes))
         .collect();

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::manifest::Reader;
-use firebreak::server::admission::Guard;
+use firebreak::webhook::handlers::Guard;
 use serde_json::Value;
 
 use crate::admission::{guard, send};

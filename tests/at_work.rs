@@ -4,10 +4,10 @@ use firebreak::blast::reaches;
 use firebreak::cli::examples::now;
 use firebreak::inventory::{Cluster, Inventory, Origin, live, may_inject};
 use firebreak::judge::{Decision, asked, judge};
+use firebreak::ledger::{ledgers_of, reservation};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Violation};
 use firebreak::request::{Operation, Request, User};
-use firebreak::schedule::{ledgers_of, reservation};
 use serde_json::{Value, json};
 
 fn object(value: Value) -> Object {

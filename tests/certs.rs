@@ -6,14 +6,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use firebreak::server::Clock;
-use firebreak::server::admission;
-use firebreak::server::certs::callers::Callers;
-use firebreak::server::certs::files;
-use firebreak::server::certs::pair::Pair;
-use firebreak::server::certs::{Live, Unusable};
-use firebreak::server::front::{Front, before};
-use firebreak::server::listener::{Bounds, Listener, Phase};
+use firebreak::k8s::Clock;
+use firebreak::tls::callers::Callers;
+use firebreak::tls::pair::Pair;
+use firebreak::tls::{Live, Unusable, files};
+use firebreak::webhook::handlers;
+use firebreak::webhook::listener::{Bounds, Listener, Phase};
+use firebreak::webhook::middleware::{Front, before};
 use jiff::Timestamp;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
@@ -44,7 +43,7 @@ pub(crate) fn listen(live: &Arc<Live>, names: &[&str]) -> (SocketAddr, watch::Se
     let (phase, phases) = watch::channel(Phase::Serving);
     let names = names.iter().map(|&name| name.to_owned()).collect();
     let front = Arc::new(Front::new(names, phases.clone()));
-    let routes = before(front, admission::router(guard("")));
+    let routes = before(front, handlers::router(guard("")));
     tokio::spawn(listener.serve(routes, phases, LONG));
     (address, phase)
 }

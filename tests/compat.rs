@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use firebreak::calendar::parse_duration;
-use firebreak::schedule::Ledger;
-use firebreak::schedule::spec::{BlastLedger, ExperimentRun, SanctionedExperiment};
+use firebreak::ledger::Ledger;
+use firebreak::ledger::spec::BlastLedger;
+use firebreak::run::spec::{ExperimentRun, SanctionedExperiment};
 use firebreak::yaml;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use firebreak::server::config::{
+use firebreak::config::{
     Accepts, Certificates, Config, Format, SETTINGS, Setting, Sources, effective,
 };
 

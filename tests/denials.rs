@@ -5,7 +5,7 @@ use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::judge;
 use firebreak::object::Object;
 use firebreak::request::{Request, User};
-use firebreak::server::denials::Denials;
+use firebreak::webhook::denials::Denials;
 use serde_json::{Value, json};
 use tokio::time::{Duration, sleep};
 

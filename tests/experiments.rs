@@ -17,10 +17,10 @@ use firebreak::judge::judge;
 use firebreak::object::Object;
 use firebreak::policy::{Case, Enforcement, PolicySet, evaluate};
 use firebreak::request::{Request, User};
-use firebreak::schedule::native;
-use firebreak::schedule::pin::{self, For, Victim};
-use firebreak::schedule::sanctioned::Sanctioned;
-use firebreak::schedule::spec::sanctioned::{BackupWord, SubjectSpec, TargetsWord};
+use firebreak::run::pin::{For, Victim};
+use firebreak::run::sanctioned::Sanctioned;
+use firebreak::run::spec::sanctioned::{BackupWord, SubjectSpec, TargetsWord};
+use firebreak::run::{native, pin};
 
 use crate::registration::is_as_generated;
 use crate::source::root;

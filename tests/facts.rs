@@ -14,7 +14,7 @@ use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::policy::spec::GROUP;
 use firebreak::request::{Operation, Request};
-use firebreak::server::review;
+use firebreak::webhook::review;
 use serde_json::{Value, json};
 
 use crate::source::root;

@@ -6,10 +6,10 @@ use std::fs;
 use std::process::Command;
 
 use firebreak::calendar::parse_duration;
-use firebreak::server::config::{Certificates, Config, Sources};
-use firebreak::server::registration::backups::injections;
-use firebreak::server::registration::resources::of_kind;
-use firebreak::server::registration::webhooks::{Conditions, webhooks};
+use firebreak::config::{Certificates, Config, Sources};
+use firebreak::k8s::resources::of_kind;
+use firebreak::manifests::backups::injections;
+use firebreak::manifests::webhooks::{Conditions, webhooks};
 use firebreak::yaml;
 use serde_json::{Value, json};
 

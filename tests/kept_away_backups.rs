@@ -2,10 +2,10 @@
 //! would be told anything.
 
 use firebreak::backup::{Defaults, Known, Schema, inject};
+use firebreak::manifests::backups::injections;
+use firebreak::manifests::webhooks::Conditions;
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request, User};
-use firebreak::server::registration::backups::injections;
-use firebreak::server::registration::webhooks::Conditions;
 use serde_json::{Value, json};
 
 use crate::backup::{World, object, operators, schema};

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use firebreak::server::Clock;
-use firebreak::server::leader::{Candidate, Duty, Terms};
-use firebreak::server::listener::Phase;
+use firebreak::controller::leader::{Candidate, Duty, Terms};
+use firebreak::k8s::Clock;
+use firebreak::webhook::listener::Phase;
 use jiff::{SignedDuration, Timestamp};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;

@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use firebreak::schedule::crds;
+use firebreak::run::crds;
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use serde_json::Value;
 

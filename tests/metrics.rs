@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use firebreak::server::metrics::table::{Kind, Row};
-use firebreak::server::metrics::{FAMILIES, metrics};
+use firebreak::telemetry::metrics::table::{Kind, Row};
+use firebreak::telemetry::metrics::{FAMILIES, metrics};
 
 use crate::source::{root, source};
 

@@ -9,7 +9,7 @@ use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::server::review;
+use firebreak::webhook::review;
 use serde_json::Value;
 
 const FOLDER: &str = "one-drill/";

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use firebreak::server::registration::rights::{AGGREGATE, rights};
+use firebreak::manifests::rbac::{AGGREGATE, rights};
 use firebreak::yaml;
 use regex::Regex;
 use serde_json::Value;
@@ -78,7 +78,7 @@ fn every_message_that_is_explained_is_one_that_is_said() {
 /// Why runs are aborted has a page of its own.
 #[test]
 fn every_way_in_which_a_run_ends_is_explained() {
-    let source = source("src/server/metrics/uncounted.rs").text;
+    let source = source("src/telemetry/metrics/zero_init.rs").text;
     let (_, ends) = source.split_once("const ENDS").expect("how runs end");
     let ending = Regex::new(r#"\(\s*"(\w+)",\s*&\[([^\]]*)\]"#).unwrap();
     let reason = Regex::new(r#""(\w+)""#).unwrap();

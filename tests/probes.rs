@@ -11,10 +11,11 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::schedule::observed::{Answers, Member};
-use firebreak::schedule::spec::probe::{BreakerSpec, ProbeSpec};
-use firebreak::schedule::spec::status::ResultWord;
-use firebreak::server::probe::{Probed, Prober, Stage, Traffic};
+use firebreak::probe::{Probed, Prober, Stage};
+use firebreak::run::observed::{Answers, Member};
+use firebreak::run::spec::probe::{BreakerSpec, ProbeSpec};
+use firebreak::run::spec::status::ResultWord;
+use firebreak::telemetry::metrics::probes::Traffic;
 use jiff::Timestamp;
 use kube::Client;
 use serde_json::{Value, json};

@@ -5,15 +5,13 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::backup;
 use firebreak::cli::manifests::{Age, Part, text};
-use firebreak::fault;
 use firebreak::inventory::watched;
-use firebreak::server::registration::backups::injections;
-use firebreak::server::registration::entries::{ENTRIES, Entry};
-use firebreak::server::registration::resources::{ANY, Guard, of_kind, resources};
-use firebreak::server::registration::webhooks::{Conditions, deletions, webhooks};
-use firebreak::yaml;
+use firebreak::k8s::resources::{ANY, Guard, of_kind, resources};
+use firebreak::manifests::backups::injections;
+use firebreak::manifests::entries::{ENTRIES, Entry};
+use firebreak::manifests::webhooks::{Conditions, deletions, webhooks};
+use firebreak::{backup, fault, yaml};
 use serde_json::{Value, json};
 
 use crate::source::{root, source};

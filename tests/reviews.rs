@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use firebreak::fault::Accounts;
 use firebreak::judge::{Occasion, occasion};
 use firebreak::request::{Operation, Request};
-use firebreak::server::review;
+use firebreak::webhook::review;
 
 /// Every recorded request, with its file.
 pub(crate) fn recorded() -> Vec<(String, Request)> {

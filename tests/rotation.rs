@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::server::Clock;
-use firebreak::server::certs::Live;
-use firebreak::server::certs::facts::Facts;
-use firebreak::server::certs::kept::{Place, follow, keep};
-use firebreak::server::certs::rotation::Terms;
+use firebreak::k8s::Clock;
+use firebreak::tls::Live;
+use firebreak::tls::facts::Facts;
+use firebreak::tls::rotation::Terms;
+use firebreak::tls::secret::{Place, follow, keep};
 use jiff::{SignedDuration, Timestamp};
 use rustls::RootCertStore;
 use rustls::client::WebPkiServerVerifier;

@@ -4,8 +4,9 @@
 use firebreak::fault::Surroundings;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
-use firebreak::schedule::pin::{self, FENCE, For, NotPinned, RUN, Victim};
-use firebreak::schedule::sanctioned::Sanctioned;
+use firebreak::run::pin;
+use firebreak::run::pin::{FENCE, For, NotPinned, RUN, Victim};
+use firebreak::run::sanctioned::Sanctioned;
 use serde_json::{Value, json};
 
 fn kill() -> Value {

@@ -14,9 +14,9 @@ pub(crate) mod world;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use firebreak::schedule::advance;
-use firebreak::schedule::spec::sanctioned::BackupWord;
-use firebreak::schedule::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
+use firebreak::run::advance;
+use firebreak::run::spec::sanctioned::BackupWord;
+use firebreak::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
 
 use drive::{Crash, Event, drive, happen};
 use world::{Fault, World, seconds};

@@ -1,8 +1,8 @@
 //! Whether storage is reachable, asked of a real server of the protocol on loopback.
 
 use firebreak::backup::spec::S3Spec;
-use firebreak::server::backup::{Keys, Unreachable, probe};
-use firebreak::server::certs::Throwaway;
+use firebreak::controller::backup::{Keys, Unreachable, probe};
+use firebreak::tls::Throwaway;
 
 use crate::s3::{ID, SECRET, Store};
 

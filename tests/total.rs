@@ -8,7 +8,7 @@ use firebreak::judge::{Decision, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
-use firebreak::server::review;
+use firebreak::webhook::review;
 use serde_json::Value;
 
 use crate::mangled::{oddities, places};

@@ -7,7 +7,7 @@ use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
-use firebreak::server::uses::Uses;
+use firebreak::webhook::exemption_usage::Uses;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

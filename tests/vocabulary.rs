@@ -13,7 +13,7 @@ const COMPARING: [&str; 5] = [
     "src/fault",
     "src/inventory",
     "src/policy/spec",
-    "src/schedule",
+    "src/run",
 ];
 
 /// More of the same, each in one file.

@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use firebreak::cli::examples::now;
 use firebreak::judge::{Decision, Verdict, judge};
+use firebreak::k8s::client::{Access, Place, connect};
+use firebreak::k8s::view::{Outlook as _, View};
+use firebreak::k8s::watch::{Health, Served, Settings, State, Watch, read};
 use firebreak::object::Object;
 use firebreak::policy::Reason;
-use firebreak::server::client::{Access, Place, connect};
-use firebreak::server::view::{Outlook as _, View};
-use firebreak::server::watch::{Health, Served, Settings, State, Watch, read};
 use serde_json::{Value, json};
 
 use crate::command::Folder;

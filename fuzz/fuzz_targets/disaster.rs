@@ -4,7 +4,8 @@
 #![no_main]
 
 use firebreak::object::Object;
-use firebreak::schedule::disaster::{self, Level};
+use firebreak::run::disaster;
+use firebreak::run::disaster::Level;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &[u8]| {

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use firebreak::cli::examples;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
-use firebreak::schedule::Ledger;
+use firebreak::ledger::Ledger;
 use libfuzzer_sys::fuzz_target;
 
 static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {

@@ -13,7 +13,7 @@ use firebreak::judge::{Decision, apply, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::Request;
-use firebreak::server::review;
+use firebreak::webhook::review;
 use libfuzzer_sys::fuzz_target;
 
 /// The cluster of the examples, under the policies that we ship.

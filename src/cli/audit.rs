@@ -16,16 +16,17 @@ use super::inputs::policies::Instead;
 use super::inputs::vicinity::Vicinity;
 use super::inputs::{Loaded, Places, Subject};
 use super::report::{Failure, Source};
+use crate::controller::audit::{Court, chaos, is_database};
+use crate::controller::run::experiments;
 use crate::inventory::Origin;
 use crate::judge::judge;
+use crate::k8s::account;
+use crate::manifests::NAMESPACE;
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 use crate::request::{Request, User};
-use crate::schedule::sanctioned::KIND;
-use crate::server::audit::{Court, chaos, is_database};
-use crate::server::registration::NAMESPACE;
-use crate::server::scheduler::{account, experiments};
+use crate::run::sanctioned::KIND;
 
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]

@@ -21,7 +21,6 @@ use super::{Format, Outcome, closing};
 use crate::judge::{NOBODY, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::User;
-use crate::server::{backup, scheduler};
 
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
@@ -147,8 +146,8 @@ impl Check {
 /// What the webhook answers. BackupDefaults and SanctionedExperiments are not for the judge there either.
 fn answered(subject: &Subject, loaded: &Loaded, policies: &PolicySet) -> Verdict {
     let request = &subject.request;
-    let written = backup::verdict(request, Arc::default);
-    let written = written.or_else(|| scheduler::in_itself(request));
+    let written = crate::webhook::backup::verdict(request, Arc::default);
+    let written = written.or_else(|| crate::webhook::run::in_itself(request));
     written.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
 }
 

@@ -11,7 +11,7 @@ use super::shown::say;
 use super::snapshot::{document, nothing};
 use crate::hashed::Hashing;
 use crate::object::Object;
-use crate::server::record::salt;
+use crate::webhook::record::salt;
 
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]

@@ -6,9 +6,9 @@ use clap::{Args, Subcommand};
 use serde_json::Value;
 
 use super::Outcome;
-use crate::server::registration::backups::injections;
-use crate::server::registration::rights::rights;
-use crate::server::registration::webhooks::{Conditions, deletions, webhooks};
+use crate::manifests::backups::injections;
+use crate::manifests::rbac::rights;
+use crate::manifests::webhooks::{Conditions, deletions, webhooks};
 
 /// Arguments of `manifests`.
 #[derive(Debug, Clone, Args)]

@@ -19,7 +19,7 @@ use crate::calendar::{Dialect, Schedule, zone};
 use crate::fault::Surroundings;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::schedule::sanctioned::{KIND, Sanctioned};
+use crate::run::sanctioned::{KIND, Sanctioned};
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]

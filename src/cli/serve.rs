@@ -10,10 +10,11 @@ use clap::{Arg, ArgMatches, Args, Command, FromArgMatches};
 use jiff::Timestamp;
 
 use super::Outcome;
-use crate::server::config::{self, Config, SETTINGS, Sources};
+use crate::config;
+use crate::config::{Config, SETTINGS, Sources};
 use crate::server::serve::{Parts, Server};
 use crate::server::signals::signals;
-use crate::server::telemetry;
+use crate::telemetry::logging;
 
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
@@ -106,7 +107,7 @@ impl Serve {
 }
 
 fn serve(config: &Config) -> anyhow::Result<Outcome> {
-    telemetry::start(config.log)?;
+    logging::start(config.log)?;
     let runtime = tokio::runtime::Runtime::new().context("runtime")?;
     let served = runtime.block_on(async {
         let signals = signals()?;

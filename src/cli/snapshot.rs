@@ -15,8 +15,8 @@ use super::inputs::live::Live;
 use crate::fault::Surroundings;
 use crate::hashed::Hashing;
 use crate::inventory::excerpt;
+use crate::k8s::watch::{Seen, Served};
 use crate::object::Object;
-use crate::server::watch::{Seen, Served};
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]

@@ -4,7 +4,7 @@
 use anstyle::{AnsiColor, Style};
 
 use crate::judge::Decision;
-use crate::schedule::spec::status::OutcomeWord;
+use crate::run::spec::status::OutcomeWord;
 
 /// Colours by meaning.
 pub struct Paint;

@@ -10,11 +10,12 @@ use serde::Serialize;
 use super::inputs::cluster::Meant;
 use super::inputs::manifest::Reading;
 use super::inputs::policies::{Instead, Rules};
+use crate::controller::run::shut;
 use crate::inventory::Inventory;
+use crate::k8s::account;
+use crate::manifests::NAMESPACE;
 use crate::policy::{PolicySet, Shut, may_shut};
-use crate::schedule::sanctioned::Sanctioned;
-use crate::server::registration::NAMESPACE;
-use crate::server::scheduler::{account, shut};
+use crate::run::sanctioned::Sanctioned;
 
 /// Arguments that say which policies are held against something, and in which cluster.
 #[derive(Debug, Clone, Args)]

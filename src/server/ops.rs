@@ -11,8 +11,8 @@ use axum::routing::get;
 use jiff::Timestamp;
 use tokio::sync::watch;
 
-use super::listener::Phase;
-use super::metrics::{Family, Format, Metrics, metrics};
+use crate::telemetry::metrics::{Family, Format, Metrics, metrics};
+use crate::webhook::listener::Phase;
 
 /// What is missing until requests can be answered, a phrase; none when nothing is.
 pub type Missing = Box<dyn Fn() -> Option<String> + Send + Sync>;

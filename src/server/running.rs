@@ -5,8 +5,8 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::{JoinHandle, JoinSet};
 use tokio::time::sleep;
 
-use super::config::Drain;
-use super::listener::Phase;
+use crate::config::Drain;
+use crate::webhook::listener::Phase;
 
 /// Why it ends where nobody has asked for that.
 const LOST: &str = "something that has to go on has ended";

@@ -9,30 +9,31 @@ use kube::Client;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 
-use super::admission::{self, Giver, Guard};
-use super::audit::Auditor;
-use super::backup::{self, Injector};
-use super::certs::rotation::Terms;
-use super::certs::{Live, files, kept};
-use super::client;
-use super::config::{Certificates, Config, Drain};
-use super::controllers::Controllers;
-use super::denials::Denials;
-use super::front::{self, Front};
-use super::leader::{self, Candidate, Duty};
-use super::ledger::{self, Ledgers};
-use super::listener::{Bounds, Listener, Phase};
-use super::metrics::{Family, Metrics, metrics};
 use super::ops::{self, Measure, Missing, Ops};
-use super::record::Recorder;
 use super::running::Running;
-use super::scheduler::{Fence, Scheduler};
-use super::status;
-use super::traces;
-use super::uses::Uses;
-use super::view::Outlook;
-use super::watch::{Settings, Watch};
-use super::{Clock, Task};
+use crate::config::{Certificates, Config, Drain};
+use crate::controller::audit::Auditor;
+use crate::controller::leader::{Candidate, Duty};
+use crate::controller::run::Scheduler;
+use crate::controller::{backup, leader, policy_status};
+use crate::k8s::view::Outlook;
+use crate::k8s::watch::{Settings, Watch};
+use crate::k8s::{Clock, Task, client};
+use crate::telemetry::metrics::{Family, Metrics, metrics};
+use crate::telemetry::traces;
+use crate::tls::rotation::Terms;
+use crate::tls::{Live, files, secret};
+use crate::webhook::backup::Injector;
+use crate::webhook::denials::Denials;
+use crate::webhook::exemption_usage::Uses;
+use crate::webhook::handlers::{Giver, Guard};
+use crate::webhook::listener::{Bounds, Listener, Phase};
+use crate::webhook::middleware::Front;
+use crate::webhook::recognition::Controllers;
+use crate::webhook::record::Recorder;
+use crate::webhook::reservations::Ledgers;
+use crate::webhook::run::Fence;
+use crate::webhook::{handlers, middleware};
 
 /// What the guard is made of.
 pub struct Parts {
@@ -41,7 +42,7 @@ pub struct Parts {
     /// What is missing of it.
     pub unready: Missing,
     /// The ledgers, for requests and for the leader.
-    pub store: Arc<dyn ledger::Store>,
+    pub store: Arc<dyn crate::k8s::ledger_store::Store>,
     /// The client of the API server.
     pub client: Client,
     /// The clock.
@@ -93,7 +94,10 @@ impl Parts {
         Ok(Self {
             outlook: watch,
             unready: Box::new(move || asked.unready()),
-            store: Arc::new(ledger::Cluster::new(client.clone(), &config.namespace)),
+            store: Arc::new(crate::k8s::ledger_store::Cluster::new(
+                client.clone(),
+                &config.namespace,
+            )),
             client,
             now,
             tasks: vec![Box::pin(watching)],
@@ -154,7 +158,7 @@ impl Server {
             candidate: candidate(config, &parts),
             duties: vec![
                 reconciliation(&parts),
-                status::duty((&parts.client, &parts.outlook), &auditor),
+                policy_status::duty((&parts.client, &parts.outlook), &auditor),
                 auditor.duty(),
                 upkeep(&parts, &injector),
                 verification(&parts, &config.namespace),
@@ -184,7 +188,7 @@ impl Server {
                 secret,
                 service,
                 webhooks,
-            } => self.keep(kept::Place {
+            } => self.keep(secret::Place {
                 client: self.parts.client.clone(),
                 namespace: config.namespace.clone(),
                 secret: secret.clone(),
@@ -195,13 +199,13 @@ impl Server {
     }
 
     /// Certificates of our own: read by everybody, kept by the leader.
-    fn keep(&mut self, place: kept::Place) {
+    fn keep(&mut self, place: secret::Place) {
         let (live, now) = (Arc::clone(&self.live), Arc::clone(&self.parts.now));
-        let following = kept::follow(place.clone(), live, Arc::clone(&now), kept::EVERY);
+        let following = secret::follow(place.clone(), live, Arc::clone(&now), secret::EVERY);
         self.parts.tasks.push(Box::pin(following));
         self.duties.push(Box::new(move || {
             let (place, now) = (place.clone(), Arc::clone(&now));
-            Box::pin(kept::keep(place, Terms::default(), now, kept::EVERY))
+            Box::pin(secret::keep(place, Terms::default(), now, secret::EVERY))
         }));
     }
 
@@ -260,8 +264,8 @@ impl Server {
             now: Arc::clone(&now),
         });
         let front = Arc::new(Front::new(self.names, phases.clone()));
-        let routes = admission::router(guard).merge(admission::giving(giver));
-        let routes = front::before(front, admission::with_controllers(routes, controllers));
+        let routes = handlers::router(guard).merge(handlers::giving(giver));
+        let routes = middleware::before(front, handlers::with_controllers(routes, controllers));
         let asked = ops::router(Arc::new(Ops {
             measured: measures(measured, Arc::clone(&self.live)),
             missing: missing(self.live, unready, now),
@@ -298,7 +302,12 @@ fn candidate(config: &Config, parts: &Parts) -> Candidate {
 /// The leader keeps the ledgers in order.
 fn reconciliation(parts: &Parts) -> Duty {
     let (store, outlook) = (Arc::clone(&parts.store), Arc::clone(&parts.outlook));
-    Box::new(move || Box::pin(ledger::keep(Arc::clone(&store), Arc::clone(&outlook))))
+    Box::new(move || {
+        Box::pin(crate::controller::ledger::keep(
+            Arc::clone(&store),
+            Arc::clone(&outlook),
+        ))
+    })
 }
 
 /// What stands in the cluster, judged again.

@@ -9,10 +9,10 @@ use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::manifest::Reader;
 use firebreak::inventory::{Inventory, Origin};
+use firebreak::k8s::view::View;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::server::admission::Guard;
-use firebreak::server::view::View;
+use firebreak::webhook::handlers::Guard;
 use serde_json::Value;
 
 use crate::bed::webhook::patient;

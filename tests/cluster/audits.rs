@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::server::audit::{DIALECTS, Dialect};
+use firebreak::controller::audit::{DIALECTS, Dialect};
 use serde_json::{Value, json};
 
 use crate::bed::replicas::Settings;

@@ -6,12 +6,13 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use firebreak::inventory::{Inventory, Origin};
+use firebreak::k8s::ledger_store::{Cluster, Page, Refused, Store};
+use firebreak::k8s::view::View;
+use firebreak::ledger::PATIENCE;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::schedule::PATIENCE;
-use firebreak::server::admission::Guard;
-use firebreak::server::ledger::{self, Cluster, Ledgers, Page, Refused, Store};
-use firebreak::server::view::View;
+use firebreak::webhook::handlers::Guard;
+use firebreak::webhook::reservations::Ledgers;
 use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt as _};
 use jiff::{SignedDuration, Timestamp};
@@ -87,7 +88,7 @@ fn chaos(name: Option<&str>) -> DynamicObject {
 /// Two replicas of the guard behind one port, with what they reserve in the cluster.
 struct Replicas<'a> {
     bed: &'a Bed,
-    ledgers: Api<firebreak::schedule::spec::BlastLedger>,
+    ledgers: Api<firebreak::ledger::spec::BlastLedger>,
     chaos: Api<DynamicObject>,
     /// When somebody was last not answered in time.
     late: Cell<Option<Instant>>,
@@ -361,7 +362,10 @@ fn until_nothing_is_held(bed: &Bed) -> Duration {
     let runtime = builder.enable_time().start_paused(true).build().unwrap();
     runtime.block_on(async {
         let (begun, really) = (tokio::time::Instant::now(), Instant::now());
-        tokio::spawn(ledger::keep(Arc::new(store.clone()), Arc::new(view())));
+        tokio::spawn(firebreak::controller::ledger::keep(
+            Arc::new(store.clone()),
+            Arc::new(view()),
+        ));
         // What is not told now is not known to be empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {
             let is_long = begun.elapsed() > Duration::from_hours(1);

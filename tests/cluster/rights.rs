@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use firebreak::cli::inputs::manifest::Reader;
 use firebreak::inventory::watched;
-use firebreak::server::registration::resources::{ANY, Resource, Scope, of_kind};
+use firebreak::k8s::resources::{ANY, Resource, Scope, of_kind};
 use serde_json::{Value, json};
 
 use crate::backups_around::{PLACE, bare, prepare};

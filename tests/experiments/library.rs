@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use firebreak::fault::Surroundings;
 use firebreak::object::Object;
-use firebreak::schedule::sanctioned::{KIND, Sanctioned};
+use firebreak::run::sanctioned::{KIND, Sanctioned};
 use firebreak::yaml;
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use firebreak::schedule::spec::sanctioned::{ClockWord, SubjectSpec};
+use firebreak::run::spec::sanctioned::{ClockWord, SubjectSpec};
 use serde_json::Value;
 
 use super::library::{COMPONENTS, Entry};

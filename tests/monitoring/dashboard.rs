@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::thread::sleep;
 use std::time::Duration;
 
-use firebreak::schedule::spec::run::ExperimentRunSpec;
-use firebreak::schedule::spec::sanctioned::{BackupWord, SanctionedExperimentStatus};
-use firebreak::schedule::spec::status::{ExperimentRunStatus, PhaseWord};
-use firebreak::server::metrics::standing::{Kept, Standing, Target, standing, stops};
-use firebreak::server::metrics::table::{Kind, Row};
-use firebreak::server::metrics::{FAMILIES, Family, Metrics, Sample, Whose, uncounted};
+use firebreak::run::spec::run::ExperimentRunSpec;
+use firebreak::run::spec::sanctioned::{BackupWord, SanctionedExperimentStatus};
+use firebreak::run::spec::status::{ExperimentRunStatus, PhaseWord};
+use firebreak::telemetry::metrics::gauges::{Kept, Standing, Target, standing, stops};
+use firebreak::telemetry::metrics::table::{Kind, Row};
+use firebreak::telemetry::metrics::{FAMILIES, Family, Metrics, Sample, Whose, zero_init};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -346,7 +346,7 @@ fn tell_runs(metrics: &Metrics) {
         Family::ProbeRequests,
         Family::Faults,
     ] {
-        let mut asked = uncounted::of(&whose("pod-kill", "PodKill"));
+        let mut asked = zero_init::of(&whose("pod-kill", "PodKill"));
         asked.retain(|it| it.family == family);
         for it in &mut asked {
             it.number = 3.0;
@@ -425,9 +425,9 @@ fn a_real_prometheus_answers_every_query_of_the_dashboard_the_alerts_and_the_pag
         return;
     };
     tell_others(&metrics);
-    metrics.tell(&uncounted::of_all());
+    metrics.tell(&zero_init::of_all());
     for (name, fault) in [("pod-kill", "PodKill"), ("delay", "NetworkDelay")] {
-        metrics.tell(&uncounted::of(&whose(name, fault)));
+        metrics.tell(&zero_init::of(&whose(name, fault)));
     }
     // What is counted later is an increase once nothing was read before.
     prometheus.until("count_over_time(firebreak_leader[1m]) > 1");

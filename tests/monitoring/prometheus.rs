@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use firebreak::server::metrics::{Format, Metrics};
+use firebreak::telemetry::metrics::{Format, Metrics};
 use serde_json::Value;
 
 use super::program;

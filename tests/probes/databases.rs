@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::schedule::spec::status::ResultWord;
+use firebreak::run::spec::status::ResultWord;
 use mysql_async::prelude::Queryable as _;
 use serde_json::{Value, json};
 use tokio::net::TcpStream;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use firebreak::server::certs::authority::{Issued, Span, authority, sign};
+use firebreak::tls::ca::{Issued, Span, authority, sign};
 use jiff::Timestamp;
 
 use crate::ports;

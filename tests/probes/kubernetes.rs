@@ -2,8 +2,8 @@
 
 use std::sync::{Arc, Mutex};
 
-use firebreak::schedule::observed::Member;
-use firebreak::schedule::spec::status::ResultWord;
+use firebreak::run::observed::Member;
+use firebreak::run::spec::status::ResultWord;
 use futures::{SinkExt as _, StreamExt as _};
 use kube::{Client, Config};
 use serde_json::{Value, json};

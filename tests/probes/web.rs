@@ -7,9 +7,9 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Bytes;
 use axum::http::StatusCode;
-use firebreak::schedule::spec::status::ResultWord;
-use firebreak::server::certs::Throwaway;
-use firebreak::server::listener::{Bounds, Listener, Phase};
+use firebreak::run::spec::status::ResultWord;
+use firebreak::tls::Throwaway;
+use firebreak::webhook::listener::{Bounds, Listener, Phase};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 

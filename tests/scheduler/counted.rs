@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use firebreak::schedule::advance;
-use firebreak::schedule::spec::sanctioned::BackupWord;
-use firebreak::schedule::spec::status::PhaseWord;
-use firebreak::server::metrics::runs::{Change, counted};
-use firebreak::server::metrics::{Family, Metrics, Sample, Whose, uncounted};
+use firebreak::run::advance;
+use firebreak::run::spec::sanctioned::BackupWord;
+use firebreak::run::spec::status::PhaseWord;
+use firebreak::telemetry::metrics::runs::{Change, counted};
+use firebreak::telemetry::metrics::{Family, Metrics, Sample, Whose, zero_init};
 
 use super::drive::{Event, happen};
 use super::world::{Fault, World, seconds};
@@ -160,8 +160,8 @@ fn another_member_that_takes_over_the_writes_is_told_with_how_long_that_took() {
 fn whatever_is_counted_was_told_as_none_before() {
     let whose = whose("drill", "PodKill");
     let key = |it: &Sample| (it.family as usize, it.labels.clone());
-    let told = uncounted::of(&whose);
-    let told = told.into_iter().chain(uncounted::of_all());
+    let told = zero_init::of(&whose);
+    let told = told.into_iter().chain(zero_init::of_all());
     let told: BTreeSet<_> = told.map(|it| key(&it)).collect();
     let counted = of_scenarios(&whose);
     // Checks are many, and no alarm.
@@ -169,7 +169,7 @@ fn whatever_is_counted_was_told_as_none_before() {
     let unknown: BTreeSet<_> = counted.map(key).filter(|it| !told.contains(it)).collect();
     assert!(
         unknown.is_empty(),
-        "src/server/metrics/uncounted.rs does not know {unknown:?}"
+        "src/telemetry/metrics/zero_init.rs does not know {unknown:?}"
     );
 }
 
@@ -186,7 +186,7 @@ const NEVER_BEGUN: [&str; 2] = ["Error", "Invalid"];
 #[test]
 fn every_way_in_which_a_run_can_end_has_a_scenario() {
     let counted = of_scenarios(&whose("drill", "PodKill"));
-    let told = uncounted::of_all();
+    let told = zero_init::of_all();
     let ends = |all: &[Sample]| -> BTreeSet<Vec<String>> {
         let ends = all.iter().filter(|it| it.family == Family::Reasons);
         ends.map(|it| it.labels.clone()).collect()

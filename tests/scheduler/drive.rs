@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use firebreak::schedule::advance;
-use firebreak::schedule::effect::Effect;
-use firebreak::schedule::observed::{Closed, Refusal, Refused};
-use firebreak::schedule::spec::status::{PhaseWord, ResultWord};
+use firebreak::run::advance;
+use firebreak::run::effect::Effect;
+use firebreak::run::observed::{Closed, Refusal, Refused};
+use firebreak::run::spec::status::{PhaseWord, ResultWord};
 
 use crate::scheduler::world::{Tool, World, seconds};
 

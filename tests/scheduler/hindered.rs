@@ -1,9 +1,9 @@
 //! How runs end where something is in the way of whoever carries them out.
 
-use firebreak::schedule::advance;
-use firebreak::schedule::effect::Effect;
-use firebreak::schedule::spec::sanctioned::BackupWord;
-use firebreak::schedule::spec::status::{OutcomeWord, PhaseWord};
+use firebreak::run::advance;
+use firebreak::run::effect::Effect;
+use firebreak::run::spec::sanctioned::BackupWord;
+use firebreak::run::spec::status::{OutcomeWord, PhaseWord};
 
 use super::drive::{Crash, Event, drive, happen};
 use super::world::{Fault, World, seconds};

@@ -1,7 +1,7 @@
 //! Runs to which anything happens at any time.
 
-use firebreak::schedule::spec::sanctioned::BackupWord;
-use firebreak::schedule::spec::status::PhaseWord;
+use firebreak::run::spec::sanctioned::BackupWord;
+use firebreak::run::spec::status::PhaseWord;
 
 use super::drive::{Crash, Event, drive, happen};
 use super::world::{Fault, Tool, World, seconds};

@@ -6,21 +6,21 @@ use std::time::Duration;
 use firebreak::fault::{self, Experiment, Surroundings};
 use firebreak::object::Object;
 use firebreak::policy::spec::values::{Moment, Span};
-use firebreak::schedule::effect::Effect;
-use firebreak::schedule::observed::{
+use firebreak::run::effect::Effect;
+use firebreak::run::observed::{
     Answers, Backup, Check, Chosen, Closed, Member, Observed, Promise, Refused, Sight, Sighting,
     Subject, ToolState,
 };
-use firebreak::schedule::plan::{Evidence, Plan};
-use firebreak::schedule::run::Run;
-use firebreak::schedule::spec::native::NativeSpec;
-use firebreak::schedule::spec::run::ExperimentRunSpec;
-use firebreak::schedule::spec::sanctioned::{
+use firebreak::run::plan::{Evidence, Plan};
+use firebreak::run::spec::native::NativeSpec;
+use firebreak::run::spec::run::ExperimentRunSpec;
+use firebreak::run::spec::sanctioned::{
     BackupSpec, BackupWord, RecoverySpec, SanctionedExperimentSpec,
 };
-use firebreak::schedule::spec::status::{
+use firebreak::run::spec::status::{
     ChaosObject, ExperimentRunStatus, PhaseWord, ResultWord, UndoStatus, UndoWord,
 };
+use firebreak::run::state::Run;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

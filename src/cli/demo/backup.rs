@@ -17,12 +17,13 @@ use crate::cli::report::Named;
 use crate::cli::style::Paint;
 use crate::fault::Accounts;
 use crate::inventory::{Cluster, Inventory};
+use crate::k8s::backup_cache::Beside;
+use crate::k8s::view::{Outlook, View};
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
-use crate::server::admission::Giver;
-use crate::server::backup::{Answer, Awaited, Beside, Injector, Question, Source};
-use crate::server::review;
-use crate::server::view::{Outlook, View};
+use crate::webhook::backup::{Answer, Awaited, Injector, Question, Source};
+use crate::webhook::handlers::Giver;
+use crate::webhook::review;
 
 /// The file of the database that is shown.
 const SHOWN: &str = "examples/databases/percona-xtradb.yaml";

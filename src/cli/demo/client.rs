@@ -8,7 +8,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::TokioExecutor;
 use serde_json::Value;
 
-use crate::server::certs;
+use crate::tls;
 
 type Pool = hyper_util::client::legacy::Client<HttpsConnector<HttpConnector>, Full<Bytes>>;
 
@@ -24,7 +24,7 @@ impl Client {
     /// When the PEM holds no certificate.
     pub fn new(authority: &str) -> anyhow::Result<Self> {
         let connector = HttpsConnectorBuilder::new()
-            .with_tls_config(certs::client(authority)?)
+            .with_tls_config(tls::client(authority)?)
             .https_only()
             .enable_http1()
             .build();

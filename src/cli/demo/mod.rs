@@ -20,12 +20,13 @@ use super::inputs::manifest::Reader;
 use super::style::Paint;
 use crate::inventory::{Inventory, Origin};
 use crate::judge::Decision;
+use crate::k8s::view::View;
 use crate::object::Object;
 use crate::policy::PolicySet;
-use crate::server::admission::{self, Guard};
-use crate::server::certs::Throwaway;
-use crate::server::listener::{Bounds, Listener, Phase};
-use crate::server::view::View;
+use crate::tls::Throwaway;
+use crate::webhook::handlers;
+use crate::webhook::handlers::Guard;
+use crate::webhook::listener::{Bounds, Listener, Phase};
 use backup::{giver, show_database};
 use client::Client;
 
@@ -67,8 +68,8 @@ impl Demo {
         let origin = format!("https://{}", webhook.address()?);
         let url = format!("{origin}/validate");
         let (phase, phases) = watch::channel(Phase::Serving);
-        let routes = admission::router(Arc::new(guard()?));
-        let routes = routes.merge(admission::giving(Arc::new(giver()?)));
+        let routes = handlers::router(Arc::new(guard()?));
+        let routes = routes.merge(handlers::giving(Arc::new(giver()?)));
         let serving = tokio::spawn(webhook.serve(routes, phases, ENDING));
         let client = Client::new(&certificate.authority)?;
         writeln!(

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use crate::cli::windows::Held;
+use crate::k8s::account;
+use crate::manifests::NAMESPACE;
 use crate::policy::Enforcement;
-use crate::schedule::sanctioned::Sanctioned;
-use crate::server::registration::NAMESPACE;
-use crate::server::scheduler::{account, foreseen};
+use crate::run::sanctioned::Sanctioned;
+use crate::webhook::run::foreseen;
 
 /// How many reasons are told.
 const TOLD: usize = 4;

@@ -14,8 +14,8 @@ use crate::cli::inputs::manifest::Reading;
 use crate::cli::windows::{Beside, Held};
 use crate::cli::{Outcome, schedule};
 use crate::object::{Object, on_one_line};
-use crate::schedule::disaster::{LOGIN, List, Scenario};
-use crate::schedule::spec::probe::ProbeSpec;
+use crate::run::disaster::{LOGIN, List, Scenario};
+use crate::run::spec::probe::ProbeSpec;
 
 /// The kinds of workloads; all others are databases.
 const WORKLOADS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];

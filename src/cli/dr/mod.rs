@@ -14,7 +14,8 @@ use super::inputs::files;
 use super::shown::shown;
 use super::{Outcome, schedule};
 use crate::object::on_one_line;
-use crate::schedule::disaster::{self, Finding, Level, List, SCENARIO, Scenario};
+use crate::run::disaster;
+use crate::run::disaster::{Finding, Level, List, SCENARIO, Scenario};
 use crate::yaml::{self, Document};
 use import::Importing;
 

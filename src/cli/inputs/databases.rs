@@ -7,9 +7,10 @@ use crate::backup::{self, Defaults, Known};
 use crate::cli::report::Source;
 use crate::fault::Accounts;
 use crate::inventory::Cluster;
+use crate::k8s::backup_cache::Beside;
 use crate::object::Object;
 use crate::request::{Request, User};
-use crate::server::backup::{Beside, Injector};
+use crate::webhook::backup::Injector;
 
 /// What tells what is around databases.
 pub enum Sight {

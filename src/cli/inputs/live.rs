@@ -15,10 +15,10 @@ use crate::cli::report::{Failure, Source};
 use crate::cli::shown::say;
 use crate::fault;
 use crate::inventory::Cluster;
+use crate::k8s::client::{Access, Place, client, config};
+use crate::k8s::watch::{Seen, Served, read};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
-use crate::server::client::{Access, Place, client, config};
-use crate::server::watch::{Seen, Served, read};
 
 /// Which live cluster, and who reads it.
 #[derive(Debug, Clone, Default, clap::Args)]

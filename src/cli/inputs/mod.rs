@@ -19,7 +19,7 @@ use super::report::{Failure, Source};
 use crate::inventory::{Inventory, Origin};
 use crate::object::Object;
 use crate::request::{Request, User};
-use crate::server::review;
+use crate::webhook::review;
 use crate::yaml::Positions;
 use cluster::{Meant, believed, recorded, told};
 use databases::{Sight, Tell};

@@ -191,7 +191,7 @@ mod tests {
 
     #[test]
     fn every_kind_of_ours_is_known() {
-        let defined = crate::schedule::crds().into_iter();
+        let defined = crate::run::crds().into_iter();
         let mut defined: Vec<String> = defined.map(|it| it.spec.names.kind).collect();
         let mut known = [&RULES[..], &OTHERS[..]].concat();
         defined.sort_unstable();

@@ -1,7 +1,7 @@
 //! Which kinds are in no namespace, as far as no cluster can be asked.
 
+use crate::k8s::resources::{Scope, resources};
 use crate::object::ObjectRef;
-use crate::server::registration::resources::{Scope, resources};
 
 /// The kinds without a namespace that manifests may hold beside those that the webhook knows: API group and its kinds.
 /// Whoever is in neither table is taken to live in a namespace.

@@ -18,7 +18,7 @@ use crate::judge::judge;
 use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, User};
-use crate::server::record::{Page, Scene as Recorded};
+use crate::webhook::record::{Page, Scene as Recorded};
 
 /// What the API server and tools add to the metadata of an object.
 const ADDED: &[&str] = &[

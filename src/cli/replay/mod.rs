@@ -16,7 +16,7 @@ use super::report::{Failure, Source};
 use super::shown::shown;
 use super::{Format, Outcome};
 use crate::policy::PolicySet;
-use crate::server::record::Page;
+use crate::webhook::record::Page;
 use report::{ReplayReport, Replayed, Summary};
 
 /// How files with reviews end.

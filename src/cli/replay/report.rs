@@ -10,7 +10,7 @@ use crate::cli::report::{Failure, VERSION};
 use crate::cli::style::Paint;
 use crate::object::on_one_line;
 use crate::policy::PolicySet;
-use crate::server::record::Page;
+use crate::webhook::record::Page;
 
 /// What `replay --format json` writes.
 #[derive(Debug, Serialize)]

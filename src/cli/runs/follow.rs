@@ -17,9 +17,9 @@ use crate::cli::shown::{self, say};
 use crate::cli::style::Paint;
 use crate::cli::{Outcome, is_broken_pipe};
 use crate::object::on_one_line;
-use crate::schedule::spec::ExperimentRun;
-use crate::schedule::spec::sanctioned::ApprovalWord;
-use crate::schedule::spec::status::{
+use crate::run::spec::ExperimentRun;
+use crate::run::spec::sanctioned::ApprovalWord;
+use crate::run::spec::status::{
     CheckStatus, ExperimentRunStatus, Happening, OutcomeWord, PhaseWord, ResultWord, WatchStatus,
 };
 

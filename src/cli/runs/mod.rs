@@ -18,11 +18,11 @@ use super::Outcome;
 use super::inputs::live::Live;
 use super::lookup::{Called, all, ask, has_status, is_unanswered, uninstalled};
 use crate::calendar::parse_duration;
-use crate::schedule::run::STOP_REASON;
-use crate::schedule::spec::run::ExperimentRunSpec;
-use crate::schedule::spec::status::PhaseWord;
-use crate::schedule::spec::stop::{EmergencyStop, EmergencyStopSpec};
-use crate::schedule::spec::{ExperimentRun, SanctionedExperiment};
+use crate::run::spec::run::ExperimentRunSpec;
+use crate::run::spec::status::PhaseWord;
+use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec};
+use crate::run::spec::{ExperimentRun, SanctionedExperiment};
+use crate::run::state::STOP_REASON;
 use follow::Followed;
 
 /// The emergency stop that `stop --all` makes.

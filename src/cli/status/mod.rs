@@ -16,8 +16,8 @@ use super::lookup::{ask, has_status, uninstalled};
 use super::report::{self, VERSION};
 use super::shown::{say, seen};
 use super::{Format, Outcome};
-use crate::schedule::spec::status::{OutcomeWord, PhaseWord};
-use crate::schedule::spec::{EmergencyStop, ExperimentRun};
+use crate::run::spec::status::{OutcomeWord, PhaseWord};
+use crate::run::spec::{EmergencyStop, ExperimentRun};
 use table::{Screen, Table};
 
 /// The kind of what stops runs.

@@ -193,7 +193,7 @@ impl Screen {
 mod tests {
     use super::*;
     use crate::cli::status::Seconds;
-    use crate::schedule::spec::status::{OutcomeWord, PhaseWord};
+    use crate::run::spec::status::{OutcomeWord, PhaseWord};
 
     fn now() -> Timestamp {
         "2026-10-01T10:00:00Z".parse().unwrap()

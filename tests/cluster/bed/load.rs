@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use firebreak::server::certs;
+use firebreak::tls;
 use http::{Request, Response, StatusCode, header};
 use http_body_util::{BodyExt as _, Full};
 use hyper::body::Incoming;
@@ -162,7 +162,7 @@ impl Question {
 }
 
 fn trusting(authorities: &str) -> Arc<ClientConfig> {
-    let mut config = certs::client(authorities).expect("certificates");
+    let mut config = tls::client(authorities).expect("certificates");
     config.resumption = Resumption::disabled();
     Arc::new(config)
 }

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use firebreak::cli::inputs::manifest::Reader;
-use firebreak::server::admission::{self, Guard};
-use firebreak::server::certs::Throwaway;
-use firebreak::server::listener::{Bounds, Listener, Phase};
+use firebreak::tls::Throwaway;
+use firebreak::webhook::handlers;
+use firebreak::webhook::handlers::Guard;
+use firebreak::webhook::listener::{Bounds, Listener, Phase};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 
@@ -50,7 +51,7 @@ impl Bed {
         let webhook = Listener::bind("127.0.0.1:0", live, bounds).expect("a webhook");
         let address = webhook.address().expect("an address");
         let (phase, phases) = watch::channel(Phase::Serving);
-        let routes = admission::router(Arc::new(guard));
+        let routes = handlers::router(Arc::new(guard));
         self.runtime
             .spawn(webhook.serve(routes, phases, Duration::ZERO));
         let backend = Backend {

@@ -1,0 +1,16 @@
+//! The backup controller. The leader reconciles the objects that take backups of each database
+//! (`plan`, `steps`, `missing`), reports in the status of BackupDefaults which databases they
+//! protect (`status`, `reconcile`) and, if enabled, checks that their storage accepts backups
+//! (`storage`, `bucket`).
+
+mod bucket;
+mod plan;
+mod missing;
+mod status;
+mod steps;
+mod storage;
+mod reconcile;
+
+pub use bucket::{Keys, Unreachable, probe};
+pub use reconcile::keep;
+pub use storage::verify;

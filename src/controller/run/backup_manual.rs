@@ -1,0 +1,106 @@
+//! Backups of a PostgresCluster, which is asked for one by an annotation, if it says how they are made by hand.
+
+use serde_json::{Value, json};
+
+use crate::inventory::Group;
+use crate::k8s::dynamic::{Failure, Reach, named};
+use crate::object::{Object, ObjectRef};
+use crate::run::observed::Backup;
+
+const GROUP: &str = "postgres-operator.crunchydata.com";
+const KIND: &str = "PostgresCluster";
+/// Each new value of it is one backup.
+const ASKED: &str = "postgres-operator.crunchydata.com/pgbackrest-backup";
+
+/// Whether a database is asked like this.
+pub(super) fn is_for(group: &Group) -> bool {
+    group.api_group == GROUP && group.kind == KIND
+}
+
+pub(super) fn reference(group: &Group) -> ObjectRef {
+    named((GROUP, "v1beta1"), KIND, (&group.namespace, &group.name))
+}
+
+/// Asks for a backup, unless this one was asked for.
+pub(super) async fn ask(reach: &Reach, it: &ObjectRef, name: &str) -> Result<(), Failure> {
+    let found = reach.get(it).await?;
+    let found = found.ok_or_else(|| Failure::Silent(format!("{it} is gone")))?;
+    let patch = asking(&found, name).map_err(Failure::Silent)?;
+    if found.annotation(ASKED) == Some(name) {
+        return Ok(());
+    }
+    reach.patch(it, &patch).await
+}
+
+/// The change by which it is asked. Without `manual` in its spec nothing would come of that, and what its user wrote is
+/// not ours to change.
+pub(super) fn asking(database: &Object, name: &str) -> Result<Value, String> {
+    let manual = database.value().pointer("/spec/backups/pgbackrest/manual");
+    if manual.is_none_or(Value::is_null) {
+        let it = database.reference();
+        let how = "how it is backed up by hand (spec.backups.pgbackrest.manual)";
+        return Err(format!("{it} does not say {how}"));
+    }
+    Ok(json!({"metadata": {"uid": database.uid(), "annotations": {ASKED: name}}}))
+}
+
+/// What it tells of the backup that was asked for by this name.
+pub(super) fn told(database: &Object, name: &str) -> Backup {
+    let backup = database
+        .root()
+        .get("status")
+        .get("pgbackrest")
+        .get("manualBackup");
+    if backup.get("id").text() != Ok(Some(name)) {
+        return match asking(database, name) {
+            Err(why) => Backup::Failed(why),
+            Ok(_) if database.annotation(ASKED) == Some(name) => Backup::Running,
+            Ok(_) => Backup::Never,
+        };
+    }
+    let count = |field: &str| backup.get(field).integer().ok().flatten().unwrap_or(0);
+    let finished = backup.get("completionTime").text().ok().flatten();
+    match finished.and_then(|it| it.parse().ok()) {
+        _ if count("failed") > 0 => Backup::Failed("it says that it failed".to_owned()),
+        Some(finished) if count("succeeded") > 0 => Backup::At {
+            finished,
+            own: true,
+        },
+        Some(_) | None => Backup::Running,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cluster(asked: &str, backup: &Value) -> Object {
+        let value = json!({"apiVersion": "postgres-operator.crunchydata.com/v1beta1", "kind": KIND,
+            "metadata": {"name": "hippo", "namespace": "db", "annotations": {ASKED: asked}},
+            "spec": {"backups": {"pgbackrest": {"manual": {"repoName": "repo1"}}}},
+            "status": {"pgbackrest": {"manualBackup": backup}}});
+        Object::new(value).unwrap()
+    }
+
+    #[test]
+    fn only_the_backup_that_was_asked_for_counts() {
+        let at = "2026-10-01T10:00:00Z";
+        let made =
+            |id: &str| json!({"id": id, "finished": true, "succeeded": 1, "completionTime": at});
+        assert_eq!(
+            told(&cluster("other", &json!({})), "drill-1"),
+            Backup::Never
+        );
+        assert_eq!(
+            told(&cluster("drill-1", &made("other")), "drill-1"),
+            Backup::Running
+        );
+        let found = told(&cluster("drill-1", &made("drill-1")), "drill-1");
+        assert!(matches!(found, Backup::At { own: true, .. }));
+        let failed = json!({"id": "drill-1", "finished": true, "failed": 1});
+        assert!(matches!(
+            told(&cluster("drill-1", &failed), "drill-1"),
+            Backup::Failed(_)
+        ));
+    }
+}

@@ -1,0 +1,90 @@
+//! What a run does without a tool, judged as that. The object that stands for it in the ledger is of another kind, and says
+//! to others what they have to know; what policies and exemptions say is said to the run.
+
+use jiff::Timestamp;
+
+use crate::fault::Experiment;
+use crate::inventory::Inventory;
+use crate::judge::weigh;
+use crate::k8s::stored_runs::Open;
+use crate::policy::{PolicySet, Violation};
+use crate::request::{Request, User};
+use crate::run::native;
+use crate::run::pin::Victim;
+
+/// What a run does by itself, and who asks for it.
+pub(super) struct Deed {
+    experiment: Experiment,
+    request: Request,
+}
+
+impl Deed {
+    /// What a run does to these; nothing where a tool does it.
+    pub(super) fn of(open: &Open, victims: &[Victim<'_>], account: &str) -> Option<Self> {
+        let native = open.spec.native.as_ref()?;
+        let run = &open.stored.object;
+        Some(Self {
+            experiment: native::experiment(native, run.reference(), victims),
+            request: Request::create(run.clone(), User::named(account)),
+        })
+    }
+
+    /// The same to those that it is pinned to.
+    pub(super) fn pinned(open: &Open, account: &str) -> Option<Self> {
+        let pinned = open.run.status.pinned.iter().flatten();
+        let victims = pinned.map(|it| Victim {
+            namespace: &it.namespace,
+            name: &it.name,
+            node: &it.node,
+        });
+        Self::of(open, &victims.collect::<Vec<_>>(), account)
+    }
+
+    /// What is not kept by it.
+    pub(super) fn violations(
+        &self,
+        cluster: (&Inventory, &PolicySet),
+        now: Timestamp,
+    ) -> Vec<Violation> {
+        weigh((&self.experiment, &self.request), cluster, now).0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::super::reservation::held;
+    use super::*;
+    use crate::fault::Surroundings;
+    use crate::inventory::Origin;
+    use crate::judge::{Decision, judge};
+    use crate::k8s::stored_runs::Stored;
+    use crate::object::Object;
+
+    #[test]
+    fn a_run_is_judged_as_what_it_does_and_not_as_what_stands_for_it() {
+        let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "metadata": {"name": "drill-1", "namespace": "db", "uid": "u"},
+            "spec": {"experiment": "drill", "frozen": {"hypothesis": "it holds",
+                "workload": {"kind": "StatefulSet", "name": "pg"},
+                "native": {"partition": {"duration": "60s"}}}},
+            "status": {"phase": "Reserving",
+                "pinned": [{"namespace": "db", "name": "pg-1", "uid": "u1", "node": "n1"}]}});
+        let stored = Stored::read(Object::new(run).unwrap()).unwrap();
+        let open = Open::of(stored, Surroundings::NONE).unwrap();
+        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pg-1", "namespace": "db"},
+            "spec": {"containers": []},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
+        let inventory = Inventory::from_objects(&[Object::new(pod).unwrap()], Origin::Recorded);
+        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+            "metadata": {"name": "partitions"}, "spec": {"limits": {"actions": {"allow": ["NetworkPartition"]}}}});
+        let policies = PolicySet::compile([&Object::new(policy).unwrap()]).unwrap();
+        let now = Timestamp::UNIX_EPOCH;
+        let deed = Deed::pinned(&open, "somebody").unwrap();
+        assert_eq!(deed.violations((&inventory, &policies), now), Vec::new());
+        let request = Request::create(held(&open).unwrap(), User::named("somebody"));
+        let other = judge(&inventory, &policies, &request, now);
+        assert_eq!(other.decision, Decision::Deny);
+    }
+}

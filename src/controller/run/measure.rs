@@ -1,0 +1,154 @@
+//! What a run measured, from what its probes counted and from what the core saw of recovery. What nothing tells is
+//! absent: a figure that was not measured is no zero.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use crate::run::spec::recovery::ResilienceMetrics;
+use crate::run::spec::status::ExperimentRunStatus;
+use crate::telemetry::metrics::probes::Traffic;
+
+/// The figures of a run that is being closed.
+pub(super) fn measured(
+    status: &ExperimentRunStatus,
+    traffic: &Traffic,
+    (noticed, throughput_drop): (Option<Timestamp>, Option<f64>),
+) -> ResilienceMetrics {
+    let asked = status.asked_at.map(|it| it.0);
+    let noticed = asked.zip(noticed).map(|(from, until)| {
+        let passed = Duration::try_from(until.duration_since(from));
+        passed.unwrap_or_default().as_secs_f64()
+    });
+    let took = status.recovery.as_ref().and_then(|it| it.seconds);
+    let asked = traffic.asked > 0;
+    let written = traffic.write_downtime.is_some();
+    let (lost, doubled) = (traffic.lost > 0, traffic.doubled > 0);
+    // That nothing is wrong is known only where rows could be looked at in the end.
+    let is_known = |wrong: bool| written && (wrong || !traffic.unseen);
+    let worst = status.worst.as_ref();
+    ResilienceMetrics {
+        time_to_detection_seconds: noticed,
+        time_to_recovery_seconds: took.map(|it| Duration::from_secs(it.high).as_secs_f64()),
+        downtime_seconds: downtime(traffic).map(|it| it.as_secs_f64()),
+        failed_requests: asked.then_some(traffic.failed),
+        success_rate: asked.then(|| success(traffic)),
+        latency_p50_seconds: traffic.p50.map(|it| it.as_secs_f64()),
+        latency_p99_seconds: traffic.p99.map(|it| it.as_secs_f64()),
+        throughput_drop_ratio: throughput_drop,
+        replication_lag_seconds: worst.and_then(|it| it.lag_seconds),
+        split_brain_events: worst.and_then(|it| it.split_brains),
+        role_change_seconds: worst.and_then(|it| it.role_change_seconds),
+        data_loss_bytes: is_known(lost).then_some(traffic.lost_bytes),
+        data_inconsistent: is_known(lost || doubled).then_some(lost || doubled),
+    }
+}
+
+/// How long it could not be used: whichever of writes and answers stayed away for longer.
+fn downtime(traffic: &Traffic) -> Option<Duration> {
+    traffic.write_downtime.max(traffic.outage)
+}
+
+/// The share of requests that were answered well, to the millionth.
+fn success(traffic: &Traffic) -> f64 {
+    let good = traffic.asked.saturating_sub(traffic.failed);
+    let millionths = good.saturating_mul(1_000_000) / traffic.asked.max(1);
+    f64::from(u32::try_from(millionths).unwrap_or(u32::MAX)) / 1e6
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::run::spec::recovery::WorstStatus;
+
+    fn status() -> ExperimentRunStatus {
+        let value = json!({"phase": "Closing", "askedAt": "2026-10-01T10:00:00Z",
+            "recovery": {"clockStart": "2026-10-01T10:01:00Z", "deadline": "2026-10-01T10:03:00Z",
+                "seconds": {"low": 5, "high": 8}}});
+        serde_json::from_value(value).unwrap()
+    }
+
+    #[test]
+    fn what_was_asked_is_told_and_what_was_not_is_absent() {
+        let found = measured(&status(), &Traffic::default(), (None, None));
+        let expected = ResilienceMetrics {
+            time_to_recovery_seconds: Some(8.0),
+            ..ResilienceMetrics::default()
+        };
+        assert_eq!(found, expected);
+    }
+
+    #[test]
+    fn figures_are_those_of_the_probes() {
+        let traffic = Traffic {
+            asked: 8,
+            failed: 2,
+            p50: Some(Duration::from_millis(2)),
+            p99: Some(Duration::from_millis(250)),
+            write_downtime: Some(Duration::from_millis(1500)),
+            lost: 1,
+            lost_bytes: 84,
+            ..Traffic::default()
+        };
+        let failed = "2026-10-01T10:00:02.5Z".parse().ok();
+        let mut status = status();
+        status.worst = Some(WorstStatus {
+            lag_seconds: Some(4.0),
+            split_brains: Some(0),
+            role_change_seconds: Some(7.5),
+        });
+        let found = measured(&status, &traffic, (failed, Some(0.25)));
+        let expected = ResilienceMetrics {
+            time_to_detection_seconds: Some(2.5),
+            time_to_recovery_seconds: Some(8.0),
+            downtime_seconds: Some(1.5),
+            failed_requests: Some(2),
+            success_rate: Some(0.75),
+            latency_p50_seconds: Some(0.002),
+            latency_p99_seconds: Some(0.25),
+            data_inconsistent: Some(true),
+            data_loss_bytes: Some(84),
+            throughput_drop_ratio: Some(0.25),
+            replication_lag_seconds: Some(4.0),
+            split_brain_events: Some(0),
+            role_change_seconds: Some(7.5),
+        };
+        assert_eq!(found, expected);
+    }
+
+    #[test]
+    fn a_downtime_is_that_of_answers_too() {
+        let told = |writes: Option<u64>, answers: Option<u64>| {
+            let traffic = Traffic {
+                write_downtime: writes.map(Duration::from_secs),
+                outage: answers.map(Duration::from_secs),
+                ..Traffic::default()
+            };
+            measured(&status(), &traffic, (None, None)).downtime_seconds
+        };
+        assert_eq!(told(None, None), None);
+        assert_eq!(told(None, Some(3)), Some(3.0));
+        assert_eq!(told(Some(9), Some(3)), Some(9.0));
+        assert_eq!(told(Some(0), Some(3)), Some(3.0));
+    }
+
+    #[test]
+    fn rows_that_nobody_could_look_at_in_the_end_are_not_said_to_be_there() {
+        let told = |lost: u64, unseen: bool| {
+            let traffic = Traffic {
+                write_downtime: Some(Duration::ZERO),
+                lost,
+                lost_bytes: lost * 84,
+                unseen,
+                ..Traffic::default()
+            };
+            let found = measured(&status(), &traffic, (None, None));
+            (found.data_loss_bytes, found.data_inconsistent)
+        };
+        assert_eq!(told(0, false), (Some(0), Some(false)));
+        assert_eq!(told(0, true), (None, None));
+        assert_eq!(told(1, true), (Some(84), Some(true)));
+    }
+}

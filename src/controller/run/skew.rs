@@ -1,0 +1,77 @@
+//! How far our clock is from that of the API server, which notes down when something was written.
+
+use std::sync::{Mutex, PoisonError};
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::object::Object;
+use crate::telemetry::metrics::{Family, metrics};
+
+/// From when on people are told, and from when on nothing is begun.
+const NOTABLE: SignedDuration = SignedDuration::from_secs(5);
+pub(super) const TOO_FAR: SignedDuration = SignedDuration::from_secs(30);
+
+/// What the API server notes down has no parts of seconds.
+const GRAIN: SignedDuration = SignedDuration::from_secs(1);
+
+/// How far ahead our clock is, as it was last seen.
+#[derive(Default)]
+pub(super) struct Skew(Mutex<Option<SignedDuration>>);
+
+impl Skew {
+    /// Takes note of something that we have just written.
+    pub(super) fn note(&self, written: &Object, now: Timestamp) {
+        let Some(ahead) = ahead(written, now) else {
+            return;
+        };
+        metrics().set(Family::ClockSkew, &[], ahead.as_secs_f64());
+        let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let notable = |it: SignedDuration| it.abs() > NOTABLE;
+        if notable(ahead) && !last.is_some_and(notable) {
+            tracing::warn!(%ahead, "our clock is not that of the API server");
+        }
+        *last = Some(ahead);
+    }
+
+    /// How far ahead our clock is; none where nothing told.
+    pub(super) fn ahead(&self) -> Option<SignedDuration> {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// By how much our clock is ahead of the newest write of an object, beyond what its grain explains.
+fn ahead(written: &Object, now: Timestamp) -> Option<SignedDuration> {
+    let fields = written.root().get("metadata").get("managedFields");
+    let fields = fields.items().ok()?;
+    let times = fields.iter().filter_map(|it| it.get("time").text().ok()?);
+    let newest = times.filter_map(|it| it.parse::<Timestamp>().ok()).max()?;
+    let apart = now.duration_since(newest);
+    let explained = apart.clamp(SignedDuration::ZERO, GRAIN);
+    Some(apart.saturating_sub(explained))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn the_newest_write_tells_how_far_the_clocks_are_apart() {
+        let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "metadata": {"name": "drill-1", "namespace": "db", "managedFields": [
+                {"time": "2026-10-01T10:00:00Z"}, {"time": "2026-10-01T09:00:00Z"}, {}]}});
+        let written = Object::new(value).unwrap();
+        let seconds = |at: &str| {
+            let ahead = ahead(&written, at.parse().unwrap());
+            ahead.map(|it| it.as_secs())
+        };
+        assert_eq!(seconds("2026-10-01T10:00:00.9Z"), Some(0));
+        assert_eq!(seconds("2026-10-01T10:00:41Z"), Some(40));
+        assert_eq!(seconds("2026-10-01T09:59:20Z"), Some(-40));
+        let skew = Skew::default();
+        assert_eq!(skew.ahead(), None);
+        skew.note(&written, "2026-10-01T10:00:41Z".parse().unwrap());
+        assert_eq!(skew.ahead(), Some(SignedDuration::from_secs(40)));
+    }
+}

@@ -1,0 +1,37 @@
+//! Access to the Kubernetes API server: clients, watches, and the cached view of the cluster.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "the shell does I/O and reads the clock"
+)]
+
+pub mod client;
+pub(crate) mod strip_managed_fields;
+mod unguarded;
+pub mod resources;
+pub mod backup_cache;
+pub mod view;
+pub mod watch;
+pub mod ledger_store;
+pub(crate) mod dynamic;
+pub(crate) mod stored_runs;
+mod unrelated_failures;
+pub(crate) mod run_target;
+
+use std::future::Future;
+use std::pin::Pin;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+
+/// Source of the current time. Tests pass their own.
+pub type Clock = Arc<dyn Fn() -> Timestamp + Send + Sync>;
+
+/// A background task of the server.
+pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
+
+/// Who we are to the guard, when we lie in this namespace.
+#[must_use]
+pub fn account(namespace: &str) -> String {
+    format!("system:serviceaccount:{namespace}:firebreak")
+}

@@ -1,0 +1,286 @@
+//! Our kinds as they are stored, and as the core wants them.
+
+use jiff::Timestamp;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use super::dynamic::{Age, Failure, Reach, kind, named};
+use crate::fault::Surroundings;
+use crate::object::{Object, ObjectRef, group_version};
+use crate::policy::spec::GROUP;
+use crate::run::native;
+use crate::run::plan::Plan;
+pub(crate) use crate::run::sanctioned::RUN;
+use crate::run::sanctioned::{KIND, Sanctioned};
+use crate::run::spec::native::NativeSpec;
+use crate::run::spec::run::ExperimentRunSpec;
+use crate::run::spec::sanctioned::{ApprovalWord, SanctionedExperimentSpec};
+use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, PhaseWord};
+use crate::run::state::{FINALIZER, Run, STOP_REASON};
+
+/// The version of our kinds.
+const VERSION: &str = "v1alpha1";
+/// The kind of what ends them.
+pub(crate) const STOP: &str = "EmergencyStop";
+/// The annotation of a run with the generation of the experiment that it is of.
+pub(crate) const GENERATION: &str = "firebreak.dev/generation";
+/// The annotation of a run that somebody has asked for, with when that was.
+pub(crate) const ASKED_FOR: &str = "firebreak.dev/asked-for";
+
+/// All objects of one of our kinds.
+pub(crate) async fn all(reach: &Reach, of: &str) -> Result<Vec<Object>, Failure> {
+    let of = kind((GROUP, VERSION), of, "");
+    reach.list(&of, "", Age::AtHand).await
+}
+
+/// How one of our objects is named.
+pub(crate) fn own(of: &str, (namespace, name): (&str, &str)) -> ObjectRef {
+    named((GROUP, VERSION), of, (namespace, name))
+}
+
+/// How the chaos object of a run is named.
+pub(crate) fn reference(it: &ChaosObject) -> ObjectRef {
+    let api = group_version(&it.api_version);
+    named(api, &it.kind, (&it.namespace, &it.name))
+}
+
+/// A run as it is stored.
+#[derive(Debug, Clone)]
+pub(crate) struct Stored {
+    /// The object.
+    pub(crate) object: Object,
+    /// What was asked for.
+    pub(crate) spec: ExperimentRunSpec,
+    /// All that is known of it.
+    pub(crate) status: ExperimentRunStatus,
+}
+
+impl Stored {
+    /// Reads one.
+    pub(crate) fn read(object: Object) -> Result<Self, String> {
+        let status = object.value().get("status").filter(|it| !it.is_null());
+        let spec = object.value().get("spec");
+        let unread = |why| spec.and_then(of_another_version).ok_or(why);
+        Ok(Self {
+            spec: part(spec, "spec").or_else(unread)?,
+            status: match status {
+                None => ExperimentRunStatus::default(),
+                some => part(some, "status")?,
+            },
+            object,
+        })
+    }
+
+    pub(crate) fn namespace(&self) -> &str {
+        &self.object.reference().namespace
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.object.reference().name
+    }
+
+    pub(crate) fn uid(&self) -> &str {
+        self.object.uid().unwrap_or_default()
+    }
+
+    /// The version it was stored in.
+    pub(crate) fn version(&self) -> &str {
+        version(&self.object)
+    }
+
+    /// The finalizers on it.
+    pub(crate) fn finalizers(&self) -> Vec<&str> {
+        let list = self.object.at(&["metadata", "finalizers"]);
+        let list = list.and_then(Value::as_array).into_iter().flatten();
+        list.filter_map(Value::as_str).collect()
+    }
+
+    pub(crate) fn is_held(&self) -> bool {
+        self.finalizers().contains(&FINALIZER)
+    }
+
+    /// Whether nothing is left to be done for it.
+    pub(crate) fn is_over(&self) -> bool {
+        self.status.phase == PhaseWord::Closed && !self.is_held()
+    }
+
+    pub(crate) fn created(&self) -> Timestamp {
+        created(&self.object).unwrap_or(Timestamp::UNIX_EPOCH)
+    }
+
+    /// When somebody asked for it. A copy, such as one that comes back with a backup of its namespace, is as old as the run
+    /// that it was made of: what that did is not to be done again.
+    fn asked_for(&self) -> Timestamp {
+        let first = self.object.annotation(ASKED_FOR);
+        let first: Option<Timestamp> = first.and_then(|it| it.parse().ok());
+        first.map_or(self.created(), |first| first.min(self.created()))
+    }
+
+    /// The experiment as it was when the run was made.
+    pub(crate) fn experiment(&self) -> Option<&SanctionedExperimentSpec> {
+        self.spec.frozen.as_deref()
+    }
+}
+
+/// The version an object was stored in.
+pub(crate) fn version(object: &Object) -> &str {
+    let version = object.at(&["metadata", "resourceVersion"]);
+    version.and_then(Value::as_str).unwrap_or_default()
+}
+
+/// What one of our objects tells of itself; nothing where that cannot be read.
+pub(crate) fn status<T: DeserializeOwned + Default>(object: &Object) -> T {
+    let status = object.value().get("status").cloned();
+    let status = status.and_then(|it| serde_json::from_value(it).ok());
+    status.unwrap_or_default()
+}
+
+/// A sanctioned experiment that can be run.
+///
+/// # Errors
+/// All that is wrong with it, in one phrase.
+pub(crate) fn compile(object: &Object, around: &Surroundings) -> Result<Sanctioned, String> {
+    Sanctioned::compile(object, around).map_err(|wrong| {
+        let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
+        wrong.join("; ")
+    })
+}
+
+/// When an object was made.
+pub(crate) fn created(object: &Object) -> Option<Timestamp> {
+    let created = object.at(&["metadata", "creationTimestamp"])?.as_str()?;
+    created.parse().ok()
+}
+
+fn part<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Result<T, String> {
+    let value = value.cloned().unwrap_or(Value::Null);
+    serde_json::from_value(value).map_err(|error| format!("{field}: {error}"))
+}
+
+/// What was asked for, where another version has frozen an experiment that this one cannot read. What is left of that says
+/// only whom it is aimed at: nothing can be done by it, and what is in effect is ended.
+fn of_another_version(spec: &Value) -> Option<ExperimentRunSpec> {
+    let frozen = spec.get("frozen")?;
+    let (database, workload) = (frozen.get("database"), frozen.get("workload"));
+    let mut spec = spec.clone();
+    spec["frozen"] = json!({"hypothesis": "", "database": database, "workload": workload});
+    serde_json::from_value(spec).ok()
+}
+
+/// A run with what it is to do.
+#[derive(Debug, Clone)]
+pub(crate) struct Open {
+    /// As it is stored.
+    pub(crate) stored: Stored,
+    /// As the core wants it.
+    pub(crate) run: Run,
+    /// What its user wrote.
+    pub(crate) spec: SanctionedExperimentSpec,
+    /// What it is to do, or why that cannot be read any more.
+    pub(crate) sanctioned: Result<Sanctioned, String>,
+}
+
+impl Open {
+    /// A run whose experiment is frozen.
+    pub(crate) fn of(stored: Stored, around: &Surroundings) -> Option<Self> {
+        let spec = stored.experiment()?.clone();
+        let sanctioned = compiled(&stored, around);
+        let approved = match spec.approval {
+            ApprovalWord::Never => true,
+            ApprovalWord::Once | ApprovalWord::Required => stored.spec.approved_by.is_some(),
+        };
+        let plan = match &sanctioned {
+            Ok(sanctioned) => sanctioned.plan.clone(),
+            // What it may have injected has to be ended whatever it was meant to be.
+            Err(_) => Plan::of(&spec, &nothing(&stored)),
+        };
+        let run = Run {
+            namespace: stored.namespace().to_owned(),
+            name: stored.name().to_owned(),
+            uid: stored.uid().to_owned(),
+            created: stored.asked_for(),
+            deleting: stored.object.is_leaving(),
+            stop_reason: stored.object.annotation(STOP_REASON).map(str::to_owned),
+            held: stored.is_held(),
+            spec: stored.spec.clone(),
+            plan,
+            unapproved: !approved,
+            unreadable: sanctioned.as_ref().err().cloned(),
+            status: stored.status.clone(),
+        };
+        Some(Self {
+            stored,
+            run,
+            spec,
+            sanctioned,
+        })
+    }
+}
+
+/// What is frozen in a run, read as it is stored: so it is told what another version has written there.
+fn compiled(stored: &Stored, around: &Surroundings) -> Result<Sanctioned, String> {
+    let value = json!({
+        "apiVersion": format!("{GROUP}/{VERSION}"),
+        "kind": KIND,
+        "metadata": {"name": stored.spec.experiment, "namespace": stored.namespace()},
+        "spec": stored.object.at(&["spec", "frozen"]),
+    });
+    let object = Object::new(value).map_err(|error| error.to_string())?;
+    compile(&object, around)
+}
+
+/// An experiment that does nothing.
+fn nothing(stored: &Stored) -> crate::fault::Experiment {
+    native::experiment(&NativeSpec::default(), stored.object.reference(), &[])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn run(spec: &Value) -> Stored {
+        let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "metadata": {"name": "drill-1", "namespace": "db", "uid": "u", "resourceVersion": "7",
+                "creationTimestamp": "2026-10-01T10:00:00Z", "finalizers": ["firebreak.dev/run"]},
+            "spec": spec});
+        Stored::read(Object::new(value).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn a_run_is_read_with_what_is_frozen_in_it() {
+        let frozen = json!({"hypothesis": "it comes back",
+            "workload": {"kind": "StatefulSet", "name": "ledger"},
+            "native": {"podDelete": {}}, "approval": "Required"});
+        let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
+        assert!(stored.is_held() && !stored.is_over());
+        let open = Open::of(stored, Surroundings::NONE).unwrap();
+        assert!(open.sanctioned.is_ok());
+        assert!(open.run.unapproved && open.run.held);
+        assert_eq!(open.run.plan.lasts, None);
+    }
+
+    #[test]
+    fn what_is_not_frozen_is_no_open_run_and_what_cannot_be_read_has_a_plan_to_end_it() {
+        let bare = run(&json!({"experiment": "drill"}));
+        assert!(Open::of(bare, Surroundings::NONE).is_none());
+        let frozen =
+            json!({"hypothesis": "", "workload": {"kind": "StatefulSet", "name": "ledger"}});
+        let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
+        let open = Open::of(stored, Surroundings::NONE).unwrap();
+        assert!(open.sanctioned.is_err());
+    }
+
+    #[test]
+    fn a_run_that_another_version_has_frozen_is_read_so_that_it_ends() {
+        let frozen = json!({"hypothesis": "it comes back", "new": true, "native": {"podDelete": {}},
+            "workload": {"kind": "StatefulSet", "name": "ledger"}});
+        let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
+        let open = Open::of(stored, Surroundings::NONE).unwrap();
+        let why = open.run.unreadable.unwrap();
+        assert!(why.starts_with("spec.new: unknown field `new`"), "{why}");
+        assert_eq!(open.spec.workload.unwrap().name, "ledger");
+        let other = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "metadata": {"name": "drill-2"}, "spec": {"experiment": "drill", "new": true}});
+        assert!(Stored::read(Object::new(other).unwrap()).is_err());
+    }
+}

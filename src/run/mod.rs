@@ -1,0 +1,21 @@
+//! Sanctioned experiments: the state machine of a run, and the ticks that start runs.
+
+pub mod spec;
+
+pub mod effect;
+pub mod observed;
+pub mod plan;
+pub mod state;
+pub mod tick;
+
+pub mod pin;
+
+pub mod native;
+pub mod tool;
+pub mod sanctioned;
+pub mod disaster;
+
+pub mod advance;
+
+pub use advance::{Step, advance};
+pub use spec::crds;

@@ -1,0 +1,154 @@
+//! Litmus: names in the environment of each experiment of an engine, and one round, because every round would
+//! choose again.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::Victim;
+use crate::fault::{Aim, Experiment};
+use crate::object::Unreadable;
+use crate::run::plan::lasts;
+
+/// What of the environment is replaced by names.
+const REPLACED: [&str; 6] = [
+    "TARGET_PODS",
+    "TARGET_NODE",
+    "TARGET_NODES",
+    "NODE_LABEL",
+    "PODS_AFFECTED_PERC",
+    "NODES_AFFECTED_PERC",
+];
+
+/// How many seconds one takes of which nothing tells how long it does.
+const SHORTEST: &str = "15";
+
+pub(super) fn pin(
+    value: &mut Value,
+    victims: &[Victim<'_>],
+    read: &Experiment,
+) -> Result<(), Unreadable> {
+    let of_nodes = read.faults.iter().any(|it| matches!(it.aim, Aim::Nodes(_)));
+    let absent = || {
+        Unreadable::new(
+            "spec.template.spec.experiments",
+            "absent",
+            "a list of one experiment",
+        )
+    };
+    let experiments = value
+        .pointer_mut("/spec/experiments")
+        .and_then(Value::as_array_mut)
+        .ok_or_else(absent)?;
+    let [experiment] = experiments.as_mut_slice() else {
+        let found = format!("{} experiments", experiments.len());
+        let field = "spec.template.spec.experiments";
+        return Err(Unreadable::new(field, found, "exactly one"));
+    };
+    let shape = || {
+        Unreadable::new(
+            "spec.template.spec.experiments[0].spec.components.env",
+            "no list",
+            "a list",
+        )
+    };
+    let env = environment(experiment).ok_or_else(shape)?;
+    env.retain(|it| {
+        let name = it.get("name").and_then(Value::as_str);
+        !name.is_some_and(|name| REPLACED.contains(&name))
+    });
+    let list = |of: fn(&Victim<'_>) -> String| victims.iter().map(of).collect::<Vec<_>>().join(",");
+    if of_nodes {
+        let nodes = list(|it| it.node.to_owned());
+        set(env, "TARGET_NODE", &nodes);
+        set(env, "TARGET_NODES", &nodes);
+    } else {
+        set(env, "TARGET_PODS", &list(|it| it.name.to_owned()));
+        set(env, "PODS_AFFECTED_PERC", "100");
+        let lasts = lasts(read).filter(|it| *it < Duration::MAX);
+        let lasts = lasts.map(|it| it.as_secs().to_string());
+        let lasts = text(env, "TOTAL_CHAOS_DURATION").or(lasts);
+        // Else those of the ChaosExperiment count.
+        let lasts = lasts.unwrap_or_else(|| SHORTEST.to_owned());
+        set(env, "TOTAL_CHAOS_DURATION", &lasts);
+        set(env, "CHAOS_INTERVAL", &lasts);
+        set(env, "RANDOMNESS", "false");
+    }
+    // It is not waited for before and after: a run looks by itself.
+    set(env, "RAMP_TIME", "0");
+    Ok(())
+}
+
+/// The environment of an experiment, which is made where there is none.
+fn environment(experiment: &mut Value) -> Option<&mut Vec<Value>> {
+    let map = experiment.as_object_mut()?;
+    let spec = map.entry("spec").or_insert_with(|| json!({}));
+    let components = spec.as_object_mut()?.entry("components");
+    let components = components.or_insert_with(|| json!({})).as_object_mut()?;
+    let env = components.entry("env").or_insert_with(|| json!([]));
+    env.as_array_mut()
+}
+
+fn text(env: &[Value], name: &str) -> Option<String> {
+    let found = env.iter().find(|it| it["name"] == name)?;
+    found["value"].as_str().map(str::to_owned)
+}
+
+fn set(env: &mut Vec<Value>, name: &str, value: &str) {
+    env.retain(|it| it["name"] != name);
+    env.push(json!({"name": name, "value": value}));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fault::Lifetime;
+    use crate::object::ObjectRef;
+    use crate::run::native;
+    use crate::run::spec::native::NativeSpec;
+
+    /// How many seconds a pinned engine takes of which this is written, and which was read to last so long.
+    fn seconds(env: &Value, lifetime: Lifetime) -> Option<String> {
+        let partition = json!({"partition": {"duration": "1m"}});
+        let partition: NativeSpec = serde_json::from_value(partition).unwrap();
+        let mut read = native::experiment(&partition, &ObjectRef::default(), &[]);
+        read.faults[0].lifetime = lifetime;
+        let experiment = json!({"name": "it", "spec": {"components": {"env": env}}});
+        let mut engine = json!({"spec": {"experiments": [experiment]}});
+        pin(&mut engine, &[], &read).unwrap();
+        let env = environment(&mut engine["spec"]["experiments"][0]).unwrap();
+        assert_eq!(
+            text(env, "CHAOS_INTERVAL"),
+            text(env, "TOTAL_CHAOS_DURATION")
+        );
+        text(env, "TOTAL_CHAOS_DURATION")
+    }
+
+    #[test]
+    fn an_engine_takes_what_its_author_says_or_else_what_its_fault_does() {
+        let said = json!([{"name": "TOTAL_CHAOS_DURATION", "value": "60"}]);
+        let half = Lifetime::For(Duration::from_secs(30));
+        for (env, lifetime, expected) in [
+            (&said, half, "60"),
+            (&json!([]), half, "30"),
+            (&json!([]), Lifetime::Forever, SHORTEST),
+        ] {
+            let seconds = seconds(env, lifetime);
+            assert_eq!(seconds.as_deref(), Some(expected), "{env} {lifetime:?}");
+        }
+    }
+
+    #[test]
+    fn names_need_exactly_one_experiment_whose_environment_is_a_list() {
+        let delete: NativeSpec = serde_json::from_value(json!({"podDelete": {}})).unwrap();
+        let read = native::experiment(&delete, &ObjectRef::default(), &[]);
+        for (experiments, found) in [
+            (Value::Null, "absent"),
+            (json!([{"name": "a"}, {"name": "b"}]), "2 experiments"),
+            (json!([{"spec": {"components": {"env": {}}}}]), "no list"),
+        ] {
+            let mut engine = json!({"spec": {"experiments": experiments}});
+            assert_eq!(pin(&mut engine, &[], &read).unwrap_err().found, found);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+//! What Kubernetes itself carries out: a Job acts as long as it runs.
+
+use serde_json::{Value, json};
+
+use crate::object::Object;
+use crate::run::observed::ToolState;
+
+/// What a Job says. Pods that wait for their node or their image do nothing yet.
+pub(super) fn job(object: &Object) -> ToolState {
+    let count = |map: &str, field: &str| {
+        let count = object.root().get(map).get(field).integer();
+        count.ok().flatten().unwrap_or(0)
+    };
+    let (active, ready) = (count("status", "active"), count("status", "ready"));
+    let has = |condition: &str| object.has_condition(&[condition]);
+    if has("Failed") {
+        ToolState::Failed("its Job failed".to_owned())
+    } else if has("Complete") || (has("Suspended") && active == 0) {
+        ToolState::Over
+    } else if ready > 0 && ready >= count("spec", "parallelism") {
+        ToolState::InEffect
+    } else {
+        ToolState::Beginning
+    }
+}
+
+pub(super) fn suspend() -> Value {
+    json!({"spec": {"suspend": true}})
+}

@@ -1,0 +1,49 @@
+//! Litmus: the state that was asked of an engine, and the one that its operator tells.
+
+use serde_json::{Value, json};
+
+use crate::object::{Field, Object};
+use crate::run::observed::ToolState;
+
+/// What an experiment says that cannot be begun.
+const FAILED: [&str; 2] = ["ChaosExperiment Not Found", "Skipped"];
+
+pub(super) fn state(object: &Object) -> ToolState {
+    let status = object.root().get("status");
+    let text = |value: Option<&str>| value.unwrap_or_default().to_owned();
+    let told = text(status.get("engineStatus").text().ok().flatten());
+    let asked = text(object.spec().get("engineState").text().ok().flatten());
+    let experiments = status.get("experiments").items().unwrap_or_default();
+    let each: Vec<&str> = experiments
+        .iter()
+        .filter_map(|it| it.get("status").text().ok().flatten())
+        .collect();
+    let failed = each
+        .iter()
+        .find(|it| FAILED.iter().any(|word| it.starts_with(word)));
+    let error = |it: &Field<'_>| it.get("verdict").text().ok().flatten() == Some("Error");
+    match (asked.as_str(), told.as_str()) {
+        (_, "completed") if experiments.iter().any(error) => ToolState::Void,
+        ("stop", "stopped") => ToolState::Stopped,
+        (_, "completed") | ("stop", "") => ToolState::Over,
+        ("stop", _) => ToolState::InEffect,
+        _ => match failed {
+            Some(word) => ToolState::Failed((*word).to_owned()),
+            None if each.contains(&"Running") => ToolState::InEffect,
+            None => ToolState::Beginning,
+        },
+    }
+}
+
+/// Its runner makes a Job of the experiment, and another one when it has died and comes back.
+pub(super) fn jobs(object: &Object) -> Option<String> {
+    object.uid().map(|uid| format!("chaosUID={uid}"))
+}
+
+pub(super) fn stop() -> Value {
+    json!({"spec": {"engineState": "stop"}})
+}
+
+pub(super) fn force() -> Value {
+    json!({"metadata": {"finalizers": null}})
+}

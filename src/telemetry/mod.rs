@@ -1,0 +1,10 @@
+//! Logs, Prometheus metrics and OpenTelemetry traces.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "the shell does I/O and reads the clock"
+)]
+
+pub mod logging;
+pub mod metrics;
+pub mod traces;

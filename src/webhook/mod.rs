@@ -1,0 +1,19 @@
+//! The validating and mutating admission webhooks, from the TLS listener to the handlers.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "the shell does I/O and reads the clock"
+)]
+
+pub mod review;
+pub mod reservations;
+pub mod backup;
+pub mod run;
+pub mod exemption_usage;
+pub mod record;
+pub mod denials;
+pub(crate) mod recognition;
+mod connection_limit;
+pub mod listener;
+pub mod middleware;
+pub mod handlers;

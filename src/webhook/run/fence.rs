@@ -1,0 +1,275 @@
+//! The fence before the cluster: what says that it is of a run is made only while that run is injecting it. The
+//! run is read from the store itself, so that who stood still for a while finds that time has gone on.
+
+use kube::Client;
+use serde_json::Value;
+
+use crate::judge::{self, Verdict};
+use crate::k8s::dynamic::Reach;
+use crate::k8s::stored_runs::{RUN, Stored, own, reference};
+use crate::object::Object;
+use crate::policy::Reason;
+use crate::request::{Operation, Request};
+use crate::run::pin;
+use crate::run::pin::{FENCE, RUN_NAMESPACE, RUN_UID};
+use crate::run::spec::status::PhaseWord;
+
+/// Where the label is by which an object says whose it is.
+const FIELD: &str = "metadata.labels";
+
+/// Reads the runs that objects say they are of.
+pub struct Fence {
+    reach: Reach,
+    /// The only one who makes them.
+    account: String,
+}
+
+/// What the fence says to an object.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Said {
+    /// It is what the run injects; whether it may be is judged as of any other.
+    Fits,
+    /// It is what the run injects, and was judged as what the run does with it.
+    Judged,
+    /// It is not; a phrase.
+    Refused(String),
+}
+
+impl Fence {
+    /// One that reads runs by this client, for a program that lies in this namespace.
+    #[must_use]
+    pub fn new(client: Client, namespace: &str) -> Self {
+        Self {
+            reach: Reach::new(client),
+            account: crate::k8s::account(namespace),
+        }
+    }
+
+    /// The verdict on the creation of something that says it is of a run; `None` where it is to be judged like
+    /// everything else.
+    pub async fn verdict(&self, request: &Request) -> Option<Verdict> {
+        let own = request.user.name == self.account;
+        if own && is_tried(request) {
+            let why = "whoever tries it has judged what it does";
+            return Some(Verdict::passed(request, why));
+        }
+        let object = claimed(request)?;
+        let said = if own {
+            Box::pin(self.said(object)).await
+        } else {
+            Said::Refused(format!("what is of a run is made by {}", self.account))
+        };
+        match said {
+            Said::Fits => None,
+            Said::Judged => Some(Verdict::passed(
+                request,
+                "it is a part of a run, which was judged",
+            )),
+            Said::Refused(why) => Some(judge::forbid(request, Reason::NotOfItsRun, FIELD, &why)),
+        }
+    }
+
+    async fn said(&self, object: &Object) -> Said {
+        let it = object.reference();
+        let place = object.annotation(RUN_NAMESPACE).unwrap_or(&it.namespace);
+        let name = object.label(pin::RUN).unwrap_or(&it.name);
+        match self.reach.get(&own(RUN, (place, name))).await {
+            Ok(Some(run)) => match Stored::read(run) {
+                Ok(run) => said(object, &run),
+                Err(problem) => Said::Refused(format!("its run cannot be read: {problem}")),
+            },
+            Ok(None) => Said::Refused(format!("there is no run {place}/{name}")),
+            Err(failure) => Said::Refused(format!("its run cannot be read: {failure}")),
+        }
+    }
+}
+
+/// Whether it is what a run does without a tool, tried before its time: nothing comes of that.
+fn is_tried(request: &Request) -> bool {
+    let object = request.object.as_ref().filter(|_| request.dry_run);
+    object.is_some_and(|it| is_of_native(it) && it.annotation(FENCE).is_some())
+}
+
+/// Whether runs make such objects without a tool. What they do with them was judged as that.
+fn is_of_native(object: &Object) -> bool {
+    object.is("networking.k8s.io", "NetworkPolicy") || object.is("batch", "Job")
+}
+
+/// Whether all that was asked for is there. The API server adds to it what was left out.
+fn covers(object: &Value, asked: &Value) -> bool {
+    match (object, asked) {
+        (Value::Object(object), Value::Object(asked)) => asked.iter().all(|(name, asked)| {
+            let same = if name == "limits" { limits } else { covers };
+            object.get(name).is_some_and(|it| same(it, asked))
+        }),
+        (Value::Array(object), Value::Array(asked)) => {
+            object.len() == asked.len()
+                && object
+                    .iter()
+                    .zip(asked)
+                    .all(|(it, asked)| covers(it, asked))
+        }
+        _ => object == asked,
+    }
+}
+
+/// Whether the same is limited. How much it is the API server writes in its own way, such as `1` for `1000m`, and nothing
+/// was judged by that.
+fn limits(object: &Value, asked: &Value) -> bool {
+    let asked = asked.as_object().into_iter();
+    let mut names = asked.flat_map(serde_json::Map::keys);
+    names.all(|name| object.get(name).is_some())
+}
+
+/// What is made and says that it is of a run. Nothing comes of a dry run, and what a controller makes of an object
+/// was judged with that: Litmus gives the Job of an engine all labels of the engine, and none of its annotations.
+fn claimed(request: &Request) -> Option<&Object> {
+    let creates = request.operation == Operation::Create && request.subresource.is_empty();
+    let object = request
+        .object
+        .as_ref()
+        .filter(|_| creates && !request.dry_run)?;
+    let fenced = object.annotation(FENCE).is_some();
+    let of_engine = object.is("batch", "Job") && !fenced;
+    let claims = object.label(RUN_UID).is_some() || fenced;
+    (claims && !of_engine && !object.is("", "Pod")).then_some(object)
+}
+
+fn said(object: &Object, run: &Stored) -> Said {
+    let status = &run.status;
+    let refused = |why: &str| Said::Refused(format!("{} {why}", run.object.reference()));
+    let Some(made) = &status.chaos_object else {
+        return refused("makes no chaos object");
+    };
+    if object.label(RUN_UID) != Some(run.uid()) {
+        return refused("is another run than the one of its label");
+    }
+    if status.phase != PhaseWord::Injecting {
+        return Said::Refused(format!(
+            "{} is {:?}, and not Injecting",
+            run.object.reference(),
+            status.phase
+        ));
+    }
+    if status.fence.is_none() || object.annotation(FENCE) != status.fence.as_deref() {
+        return refused("has another fence");
+    }
+    if made.uid.is_some() {
+        return refused("has made its chaos object already");
+    }
+    if reference(made) != *object.reference() {
+        return refused("makes another object");
+    }
+    if !is_of_native(object) {
+        return Said::Fits;
+    }
+    let [is, asked] = [object.value(), &made.object].map(|it| it.get("spec"));
+    if is.zip(asked).is_some_and(|(is, asked)| covers(is, asked)) {
+        Said::Judged
+    } else {
+        refused("makes it with another spec")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::request::User;
+
+    fn chaos(kind: &str) -> Value {
+        let api = match kind {
+            "NetworkPolicy" => "networking.k8s.io/v1",
+            "Pod" => "v1",
+            _ => "chaos-mesh.org/v1alpha1",
+        };
+        json!({"apiVersion": api, "kind": kind,
+            "metadata": {"name": "drill-1", "namespace": "db", "labels": {"firebreak.dev/run": "drill-1", RUN_UID: "u"},
+                "annotations": {FENCE: "f"}},
+            "spec": {"action": "pod-kill"}})
+    }
+
+    fn run(kind: &str, change: &Value) -> Stored {
+        let made = chaos(kind);
+        let mut status = json!({"phase": "Injecting", "fence": "f", "chaosObject": {
+            "apiVersion": made["apiVersion"], "kind": kind, "namespace": "db", "name": "drill-1",
+            "object": made}});
+        for (key, value) in change.as_object().unwrap() {
+            status[key] = value.clone();
+        }
+        let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "metadata": {"name": "drill-1", "namespace": "db", "uid": "u"},
+            "spec": {"experiment": "drill"}, "status": status});
+        Stored::read(Object::new(value).unwrap()).unwrap()
+    }
+
+    fn object(value: Value) -> Object {
+        Object::new(value).unwrap()
+    }
+
+    #[test]
+    fn only_what_a_run_injects_now_gets_through() {
+        let fits = |change: Value| {
+            said(&object(chaos("PodChaos")), &run("PodChaos", &change)) == Said::Fits
+        };
+        assert!(fits(json!({})));
+        assert!(!fits(json!({"phase": "Reserving"})));
+        assert!(!fits(json!({"phase": "Active"})));
+        assert!(!fits(json!({"fence": "g"})));
+        assert!(!fits(json!({"fence": null})));
+        assert!(!fits(json!({"chaosObject": null})));
+    }
+
+    #[test]
+    fn what_the_run_did_not_write_down_is_another_object() {
+        let mut other = chaos("PodChaos");
+        other["metadata"]["name"] = json!("drill-2");
+        let said_to = said(&object(other), &run("PodChaos", &json!({})));
+        assert!(matches!(said_to, Said::Refused(_)), "{said_to:?}");
+        let mut job = chaos("Job");
+        job["apiVersion"] = json!("batch/v1");
+        job["spec"]["limits"] = json!({"cpu": "1000m"});
+        let mut of_job = run("PodChaos", &json!({}));
+        let made = of_job.status.chaos_object.as_mut().unwrap();
+        (made.api_version, made.kind) = ("batch/v1".to_owned(), "Job".to_owned());
+        made.object = job.clone();
+        // The API server fills in what was left out.
+        job["spec"]["suspend"] = json!(false);
+        job["spec"]["limits"] = json!({"cpu": "1"});
+        assert_eq!(said(&object(job.clone()), &of_job), Said::Judged);
+        let mut free = job.clone();
+        free["spec"]["limits"] = json!({});
+        assert!(matches!(said(&object(free), &of_job), Said::Refused(_)));
+        job["spec"]["action"] = json!("all");
+        assert!(matches!(said(&object(job), &of_job), Said::Refused(_)));
+        let policy = run("NetworkPolicy", &json!({}));
+        assert_eq!(said(&object(chaos("NetworkPolicy")), &policy), Said::Judged);
+        let mut wider = chaos("NetworkPolicy");
+        wider["spec"] = json!({"podSelector": {}});
+        let said_to = said(&object(wider), &policy);
+        assert!(matches!(said_to, Said::Refused(_)), "{said_to:?}");
+    }
+
+    #[test]
+    fn what_does_not_say_that_it_is_of_a_run_is_judged_like_everything_else() {
+        let request = |value: Value| Request::create(object(value), User::named("jane"));
+        assert!(claimed(&request(chaos("PodChaos"))).is_some());
+        assert!(claimed(&request(chaos("Pod"))).is_none());
+        let mut job = chaos("Job");
+        job["apiVersion"] = json!("batch/v1");
+        assert!(claimed(&request(job.clone())).is_some());
+        job["metadata"]["annotations"] = json!({});
+        assert!(claimed(&request(job)).is_none());
+        let mut dry = request(chaos("PodChaos"));
+        dry.dry_run = true;
+        assert!(claimed(&dry).is_none() && !is_tried(&dry));
+        let mut partition = request(chaos("NetworkPolicy"));
+        assert!(!is_tried(&partition));
+        partition.dry_run = true;
+        assert!(is_tried(&partition));
+        let mut plain = chaos("PodChaos");
+        plain["metadata"] = json!({"name": "it", "namespace": "db"});
+        assert!(claimed(&request(plain)).is_none());
+    }
+}

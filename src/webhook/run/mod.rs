@@ -1,0 +1,9 @@
+//! Admission of SanctionedExperiments, and of objects that claim to belong to a run.
+
+mod policy_preview;
+mod validate;
+mod fence;
+
+pub use fence::Fence;
+pub use policy_preview::{Foreseen, foreseen};
+pub use validate::{in_itself, verdict};
