@@ -4,11 +4,11 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::guarded::{PLACE, PODS};
-use crate::moods::{failure, lasting, spec};
-use crate::operators::with_storage;
-use crate::runs::{Runs, recovery, text};
-use crate::tools::Mood;
+use crate::support::guarded::{PLACE, PODS};
+use crate::support::operators::with_storage;
+use crate::support::runs::{Runs, recovery, text};
+use crate::support::tools::Mood;
+use crate::tool_failures::{failure, lasting, spec};
 
 const SKIPPED: (&str, &str) = ("Skipped", "UserAbort");
 const ABORTED: (&str, &str) = ("Aborted", "UserAbort");

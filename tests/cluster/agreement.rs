@@ -15,8 +15,8 @@ use firebreak::policy::PolicySet;
 use firebreak::webhook::handlers::Guard;
 use serde_json::Value;
 
-use crate::bed::webhook::patient;
-use crate::bed::{Bed, firebreak};
+use crate::harness::webhook::patient;
+use crate::harness::{Bed, firebreak};
 
 /// What the API server refuses before it asks anybody, where the definitions are the real ones.
 const REFUSED: [(&str, &str); 3] = [

@@ -6,11 +6,11 @@ use std::time::Duration;
 use firebreak::controller::audit::{DIALECTS, Dialect};
 use serde_json::{Value, json};
 
-use crate::bed::replicas::Settings;
-use crate::bed::{Bed, stays, until, within};
-use crate::guarded::{Guarded, LONG, PLACE, chaos};
-use crate::reading::firebreak;
-use crate::rights::unused;
+use crate::cli_reads::firebreak;
+use crate::harness::replicas::Settings;
+use crate::harness::{Bed, stays, until, within};
+use crate::rbac::unused;
+use crate::support::guarded::{Guarded, LONG, PLACE, chaos};
 
 /// A definition of reports: what both APIs have in common, and what they insist on.
 fn definition(dialect: &Dialect, (kind, plural): (&str, &str), scope: &str) -> Value {

@@ -17,9 +17,9 @@ use firebreak::yaml;
 use kube::Client;
 use serde_json::{Value, json};
 
-use crate::backups_around::{ADDED, Given, PLACE, bare, path, xtradb};
-use crate::bed::balancer::Mode;
-use crate::bed::{Bed, ask, until};
+use crate::backup_dependencies::{ADDED, Given, PLACE, bare, path, xtradb};
+use crate::harness::balancer::Mode;
+use crate::harness::{Bed, ask, until};
 
 /// The kind of each operator, its folders among the foreign files, and a definition of it that is not the
 /// newest.
@@ -442,7 +442,7 @@ pub(crate) fn a_dry_run_leaves_nothing(bed: &Bed) {
     let get = ["get", "perconaxtradbcluster", "dry", "--namespace", PLACE];
     bed.kubectl(&get).fails();
     let asked = bed.asked();
-    let account = crate::bed::audit::ACCOUNT;
+    let account = crate::harness::audit::ACCOUNT;
     let written = asked.iter().skip(before);
     let written = written.filter(|it| it.by == account && it.writes());
     // Its Lease goes on being renewed, and what is said of the defaults kept.

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::bed::crds::{FAMILIES, folders};
-use crate::bed::{Bed, until};
+use crate::harness::crds::{FAMILIES, folders};
+use crate::harness::{Bed, until};
 use crate::playground::example_world;
 use firebreak::cli::inputs::manifest::Reader;
 use serde_json::Value;

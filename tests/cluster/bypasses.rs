@@ -4,8 +4,8 @@
 use serde_json::{Value, json};
 
 use crate::agreement::example_guard;
-use crate::bed::Bed;
-use crate::bed::webhook::patient;
+use crate::harness::Bed;
+use crate::harness::webhook::patient;
 
 const PLACE: &str = "chaos-testing";
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
@@ -322,7 +322,7 @@ fn second_version(bed: &Bed) -> Value {
         .unwrap()
         .push(second);
     bed.apply(definition.to_string());
-    crate::bed::until("the second version is served", || {
+    crate::harness::until("the second version is served", || {
         let get = bed
             .kubectl(&["get", "--raw", "/apis/chaos-mesh.org/v1alpha0"])
             .run();

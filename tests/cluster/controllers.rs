@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::bed::replicas::Settings;
-use crate::bed::webhook::{Registered, patient};
-use crate::bed::{Bed, until};
-use crate::charts::Account;
-use crate::guarded::Guarded;
-use crate::replay::Replay;
+use crate::harness::replicas::Settings;
+use crate::harness::webhook::{Registered, patient};
+use crate::harness::{Bed, until};
+use crate::support::charts::Account;
+use crate::support::guarded::Guarded;
+use crate::support::replay::Replay;
 
 /// The namespace of the recordings.
 const DB: &str = "db";

@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use crate::bed::{Beside, until};
-use crate::guarded::{PLACE, PODS};
-use crate::operators::OPERATORS;
-use crate::runs::{DEADLINE, Runs, text};
+use crate::harness::{Beside, until};
+use crate::support::guarded::{PLACE, PODS};
+use crate::support::operators::OPERATORS;
+use crate::support::runs::{DEADLINE, Runs, text};
 
 pub(crate) fn a_replica_dies_and_comes_back_and_the_primary_stays(runs: &Runs<'_>) {
     let bed = runs.bed();

@@ -5,9 +5,9 @@ use std::thread;
 use serde_json::{Value, json};
 
 use crate::agreement::example_guard;
-use crate::bed::balancer::Mode;
-use crate::bed::webhook::{Registered, StandIn, patient};
-use crate::bed::{Bed, until};
+use crate::harness::balancer::Mode;
+use crate::harness::webhook::{Registered, StandIn, patient};
+use crate::harness::{Bed, until};
 
 /// The only primary of its database; no budget stands before it.
 const PLACE: &str = "database";

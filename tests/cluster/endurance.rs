@@ -15,15 +15,15 @@ use kube::Client;
 use serde_json::{Value, json};
 use tokio::time::{MissedTickBehavior, interval, timeout};
 
-use crate::bed::authority::Authority;
-use crate::bed::nodes::stateful_set;
-use crate::bed::replicas::Settings;
-use crate::bed::webhook::{HOST, registrations};
-use crate::bed::{Bed, Beside, ask, lock};
-use crate::guarded::Guarded;
+use crate::harness::authority::Authority;
+use crate::harness::nodes::stateful_set;
+use crate::harness::replicas::Settings;
+use crate::harness::webhook::{HOST, registrations};
+use crate::harness::{Bed, Beside, ask, lock};
 use crate::restarts::{read, read_again};
-use crate::runs::text;
 use crate::schedules::number;
+use crate::support::guarded::Guarded;
+use crate::support::runs::text;
 
 /// So many ask, each so often: a hundred times a second together.
 const CLIENTS: usize = 40;

@@ -6,12 +6,12 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::bed::audit::ACCOUNT;
-use crate::bed::until;
-use crate::guarded::PLACE;
-use crate::moods::{failure, lasting, spec};
-use crate::runs::{Runs, text};
-use crate::tools::Mood;
+use crate::harness::audit::ACCOUNT;
+use crate::harness::until;
+use crate::support::guarded::PLACE;
+use crate::support::runs::{Runs, text};
+use crate::support::tools::Mood;
+use crate::tool_failures::{failure, lasting, spec};
 
 /// A run, what its experiment says besides what all say, and how it ends.
 type Row = (&'static str, fn() -> Value, (&'static str, &'static str));

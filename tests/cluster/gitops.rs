@@ -5,9 +5,9 @@
 
 use serde_json::{Value, json};
 
-use crate::backups_around::{ADDED, Given, PLACE, bare};
-use crate::bed::{Bed, Ended};
-use crate::installation;
+use crate::backup_dependencies::{ADDED, Given, PLACE, bare};
+use crate::harness::{Bed, Ended};
+use crate::support::installation;
 
 /// How often each way is repeated.
 const ROUNDS: usize = 20;

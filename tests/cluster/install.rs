@@ -6,9 +6,11 @@ use std::collections::BTreeMap;
 use firebreak::cli::inputs::manifest::Reader;
 use serde_json::Value;
 
-use crate::bed::audit::ACCOUNT;
-use crate::bed::{Bed, until};
-use crate::installation::{INSTALL, everything, objects, ours, path, remove, run, settled};
+use crate::harness::audit::ACCOUNT;
+use crate::harness::{Bed, until};
+use crate::support::installation::{
+    INSTALL, everything, objects, ours, path, remove, run, settled,
+};
 
 const CONFIGURATION: &str = "validatingwebhookconfiguration";
 

@@ -12,9 +12,9 @@ use kube::core::GroupVersionKind;
 use serde_json::{Value, json};
 
 use crate::agreement::example_guard;
-use crate::bed::balancer::Mode;
-use crate::bed::webhook::registrations;
-use crate::bed::{Bed, until};
+use crate::harness::balancer::Mode;
+use crate::harness::webhook::registrations;
+use crate::harness::{Bed, until};
 
 const PLACE: &str = "kill-loop";
 const CONTROLLER: (&str, &str) = ("chaos-mesh", "chaos-controller-manager");

@@ -10,13 +10,13 @@ use kube::api::{Api, DeleteParams, DynamicObject, ListParams, PostParams};
 use kube::core::{ApiResource, GroupVersionKind};
 use serde_json::{Value, json};
 
-use crate::bed::authority::Authority;
-use crate::bed::balancer::Balancer;
-use crate::bed::nodes::stateful_set;
-use crate::bed::replicas::Settings;
-use crate::bed::webhook::registrations;
-use crate::bed::{Bed, within};
-use crate::guarded::LONG;
+use crate::harness::authority::Authority;
+use crate::harness::balancer::Balancer;
+use crate::harness::nodes::stateful_set;
+use crate::harness::replicas::Settings;
+use crate::harness::webhook::registrations;
+use crate::harness::{Bed, within};
+use crate::support::guarded::LONG;
 
 /// So many turns each arm has, and so many objects are created in one by one client, or by many.
 const TURNS: usize = 3;

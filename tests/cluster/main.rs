@@ -25,65 +25,55 @@ mod aborts;
 mod agreement;
 mod audits;
 mod backups;
-mod backups_around;
+mod backup_dependencies;
 mod basics;
 #[allow(
     dead_code,
     unused_imports,
     reason = "a bed offers what its tests will need next"
 )]
-mod bed;
-mod beds;
+mod harness;
 mod bypasses;
-mod charts;
 #[path = "../../benches/cluster/mod.rs"]
 mod cluster;
-mod companions;
+mod backup_objects;
 mod controllers;
 mod databases;
 mod drains;
 mod endurance;
 mod evidence;
-mod first_steps;
-mod followed;
+mod quick_start;
 mod gitops;
-mod guarded;
 mod install;
-mod installation;
 mod kill_loop;
 mod latency;
-mod moods;
-mod natives;
-mod operators;
+mod support;
+mod tool_failures;
+mod native_faults;
 mod peers;
 mod playground;
-mod reading;
+mod cli_reads;
 mod removal;
-mod replay;
 mod reservations;
 mod restarts;
-mod rights;
-mod runbook;
-mod runs;
-#[path = "../s3.rs"]
+mod rbac;
+#[path = "../support/s3.rs"]
 mod s3;
 mod schedules;
 mod scheduling;
-mod served;
-mod sight;
+mod client_auth;
+mod staleness;
 mod startup;
 mod storage;
-mod together;
-mod tools;
 mod upgrade;
-mod whole;
+mod end_to_end;
 
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use bed::{Bed, Programs};
+use harness::{Bed, Programs};
 use libtest_mimic::{Arguments, Trial};
-use together::{Shared, Together};
+use support::concurrent::{Shared, Together};
 
 /// A test, or something else to do with a cluster: its name, and how it is done.
 type Test = (&'static str, fn(&Bed));
@@ -111,29 +101,29 @@ const TESTS: &[Test] = tests! {
         an_experiment_is_not_counted_against_itself_under_each_chart, operators_delete_their_pods_and_imitators_do_not,
         tenant_with_a_controllers_name_cannot_forge_records, repeated_denials_end_and_are_reported,
         failed_authorization_check_starts_no_loop, only_declared_chaos_waits_while_firebreak_is_down;
-    reading: who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing;
-    served: the_api_server_shows_who_it_is, somebody_else_is_not_answered;
+    cli_reads: who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing;
+    client_auth: the_api_server_shows_who_it_is, somebody_else_is_not_answered;
     install: one_file_installs_everything_and_removes_it, the_cluster_goes_on_and_starts_anew_while_nobody_answers,
         webhooks_go_with_the_namespace_that_owns_them, overlays_are_accepted,
         the_account_may_do_what_it_needs_and_no_more, the_chart_installs_the_same_and_leaves_nothing;
-    first_steps: the_pages_for_who_begins_do_what_they_say;
+    quick_start: the_pages_for_who_begins_do_what_they_say;
     upgrade: what_people_have_written_stays_in_force;
     reservations: of_two_hundred_at_once_exactly_as_many_are_admitted_as_fit,
         a_dry_run_leaves_the_ledger_as_it_is_and_generated_names_are_held,
         a_guard_that_dies_before_it_answers_leaves_a_ghost_that_its_client_does_not_meet,
         what_somebody_else_refuses_is_held_until_it_cannot_come_any_more;
-    whole: what_is_admitted_is_reserved_seen_and_released,
+    end_to_end: what_is_admitted_is_reserved_seen_and_released,
         it_gets_over_outages_of_etcd_and_of_the_api_server,
         a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way;
     restarts: no_review_is_lost_while_replicas_and_files_are_replaced,
         no_review_is_lost_while_the_leader_has_a_new_authority_sign;
-    rights: each_right_is_used_and_none_is_missing, at_rest_only_the_lease_is_written;
+    rbac: each_right_is_used_and_none_is_missing, at_rest_only_the_lease_is_written;
     audits: reports_come_change_and_go_with_their_objects_and_each_right_is_used;
-    sight: what_is_out_of_sight_for_too_long_is_not_judged_by, kinds_that_come_and_go_are_seen_as_they_do;
+    staleness: what_is_out_of_sight_for_too_long_is_not_judged_by, kinds_that_come_and_go_are_seen_as_they_do;
     backups: every_sample_database_keeps_what_it_is_given_and_is_given_it_once,
         a_database_is_created_while_nobody_answers_unless_that_was_chosen, a_dry_run_leaves_nothing,
         defaults_that_tie_are_refused;
-    companions: objects_that_make_backups_come_and_go_and_what_others_wrote_stays,
+    backup_objects: objects_that_make_backups_come_and_go_and_what_others_wrote_stays,
         what_has_no_backups_is_said;
     storage: it_is_tried_where_that_is_wanted;
     gitops: backups_stay_whoever_writes_the_database;
@@ -141,7 +131,7 @@ const TESTS: &[Test] = tests! {
         a_drain_tries_again_while_it_is_denied_and_goes_on_when_the_guard_is_away;
     scheduling: an_emergency_stop_ends_what_runs_and_nothing_starts,
         the_next_leader_does_not_inject_what_the_last_one_has;
-    natives: a_node_is_put_under_load_and_relieved;
+    native_faults: a_node_is_put_under_load_and_relieved;
     removal: what_runs_is_ended_before_the_program_is_gone;
     playground: a_pod_of_the_example_database_is_deleted_and_its_recovery_is_measured;
 };
@@ -154,8 +144,8 @@ const TOGETHER: &[Shared] = tests! {
     databases: a_replica_dies_and_comes_back_and_the_primary_stays;
     aborts: a_run_can_be_ended_in_every_phase;
     evidence: what_is_told_of_a_run_agrees_with_its_status;
-    natives: a_workload_has_fewer_pods_for_a_while, what_a_run_has_changed_that_is_gone_is_put_back;
-    moods: a_run_ends_as_its_pods_say_whatever_its_tool_does, what_does_not_end_is_told_and_kept_until_it_has;
+    native_faults: a_workload_has_fewer_pods_for_a_while, what_a_run_has_changed_that_is_gone_is_put_back;
+    tool_failures: a_run_ends_as_its_pods_say_whatever_its_tool_does, what_does_not_end_is_told_and_kept_until_it_has;
 };
 
 /// What else can be done with a cluster.
@@ -190,10 +180,10 @@ fn main() -> ExitCode {
         println!("THERE IS NO CLUSTER: {missing}");
     }
     if let Ok(programs) = programs {
-        beds::start(&programs, beds::wanted(wanted));
+        support::pool::start(&programs, support::pool::wanted(wanted));
     }
     // Each test has a cluster for itself.
-    arguments.test_threads = Some(beds::wanted(wanted));
+    arguments.test_threads = Some(support::pool::wanted(wanted));
     let together = Arc::new(together);
     let shared = TOGETHER.iter().map(|(name, _)| {
         let together = Arc::clone(&together);
@@ -203,7 +193,7 @@ fn main() -> ExitCode {
         .iter()
         .map(|(name, test)| trial(name, missing.clone(), *test));
     let conclusion = libtest_mimic::run(&arguments, trials.chain(shared).collect());
-    beds::end(conclusion.has_failed());
+    support::pool::end(conclusion.has_failed());
     conclusion.exit_code()
 }
 
@@ -231,7 +221,7 @@ fn trial(
     let ignored = missing.is_some() && !must;
     let run = move || match missing {
         None => {
-            test(*beds::take());
+            test(*support::pool::take());
             Ok(())
         }
         Some(missing) => Err(missing.into()),

@@ -6,9 +6,9 @@ use std::fs;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use serde_json::{Value, json};
 
-use crate::bed::replicas::Settings;
-use crate::bed::{Bed, within};
-use crate::guarded::{Guarded, LONG, PLACE, PODS, chaos};
+use crate::harness::replicas::Settings;
+use crate::harness::{Bed, within};
+use crate::support::guarded::{Guarded, LONG, PLACE, PODS, chaos};
 
 /// Manifests that are there for a while.
 struct Applied<'a>(&'a Bed, String);

@@ -1,11 +1,11 @@
 //! The program is removed while it runs an experiment, as is documented.
 
-use crate::bed::Bed;
-use crate::guarded::{PLACE, PODS};
-use crate::installation::ours;
-use crate::moods::{failure, lasting, spec};
-use crate::runs::Runs;
-use crate::tools::Mood;
+use crate::harness::Bed;
+use crate::support::guarded::{PLACE, PODS};
+use crate::support::installation::ours;
+use crate::support::runs::Runs;
+use crate::support::tools::Mood;
+use crate::tool_failures::{failure, lasting, spec};
 
 const PAGE: &str = include_str!("../../docs/install.md");
 

@@ -21,9 +21,10 @@ use kube::core::{ApiResource, GroupVersionKind};
 use serde_json::{Value, json};
 use tokio::runtime::Handle;
 
-use crate::bed::balancer::{Backend, Balancer};
-use crate::bed::webhook::{Registered, StandIn, registrations};
-use crate::bed::{self, Bed};
+use crate::harness;
+use crate::harness::Bed;
+use crate::harness::balancer::{Backend, Balancer};
+use crate::harness::webhook::{Registered, StandIn, registrations};
 
 /// The pods of the one StatefulSet, and how many have to stay healthy.
 const PODS: usize = 6;
@@ -194,7 +195,7 @@ impl<'a> Replicas<'a> {
     /// Who holds a reservation, and the version of the ledger.
     fn holders(&self) -> Vec<(String, String)> {
         let all = ListParams::default();
-        let ledgers = bed::until("the ledgers", || self.bed.wait(self.ledgers.list(&all)));
+        let ledgers = harness::until("the ledgers", || self.bed.wait(self.ledgers.list(&all)));
         let holders = ledgers.into_iter().flat_map(|ledger| {
             let version = ledger.metadata.resource_version.unwrap_or_default();
             let reservations = ledger.spec.reservations.into_iter();
@@ -236,7 +237,7 @@ pub(crate) fn of_two_hundred_at_once_exactly_as_many_are_admitted_as_fit(bed: &B
         if let Some(last) = replicas.late.take() {
             sleep(LATE.saturating_sub(last.elapsed()));
         }
-        bed::until("all is forgotten", || replicas.forget());
+        harness::until("all is forgotten", || replicas.forget());
     }
 }
 
@@ -258,7 +259,7 @@ pub(crate) fn a_dry_run_leaves_the_ledger_as_it_is_and_generated_names_are_held(
         "{names:?}"
     );
     assert!(replicas.one("dry", true).is_err());
-    bed::until("all is forgotten", || replicas.forget());
+    harness::until("all is forgotten", || replicas.forget());
 }
 
 /// A store whose user dies once it has written, before it can answer.
@@ -300,7 +301,7 @@ pub(crate) fn a_guard_that_dies_before_it_answers_leaves_a_ghost_that_its_client
     let (admitted, denied) = replicas.create_all(&names, AGAIN);
     assert_eq!(admitted, LIMIT, "beside {ghosts} ghosts: {denied:#?}");
     assert!(replicas.one("another", false).is_err());
-    bed::until("all is forgotten", || replicas.forget());
+    harness::until("all is forgotten", || replicas.forget());
 }
 
 /// A webhook of somebody else, which refuses every chaos object.
@@ -370,7 +371,7 @@ fn until_nothing_is_held(bed: &Bed) -> Duration {
         while store.all().await.map_or(true, |it| !it.is_empty()) {
             let is_long = begun.elapsed() > Duration::from_hours(1);
             // Requests that are not answered take time that this clock does not count.
-            let is_late = really.elapsed() > bed::LONGEST;
+            let is_late = really.elapsed() > harness::LONGEST;
             assert!(!is_long && !is_late, "something is held");
             tokio::time::sleep(Duration::from_secs(1)).await;
         }
@@ -382,7 +383,7 @@ pub(crate) fn what_somebody_else_refuses_is_held_until_it_cannot_come_any_more(b
     let replicas = Replicas::start(bed, |store| store);
     {
         let (_guard, _registered) = refuser(bed);
-        bed::until("somebody else is asked", || {
+        harness::until("somebody else is asked", || {
             match bed.wait(replicas.create(&chaos(Some("dry")), true)) {
                 Err(told) if told.contains("somebody else says no") => Ok(()),
                 other => Err(format!("{other:?}")),
@@ -391,11 +392,11 @@ pub(crate) fn what_somebody_else_refuses_is_held_until_it_cannot_come_any_more(b
         let refused = replicas.one("refused", false);
         assert!(refused.unwrap_err().contains("somebody else says no"));
     }
-    bed::until("it is held", || match replicas.holders().as_slice() {
+    harness::until("it is held", || match replicas.holders().as_slice() {
         [(name, _)] if name == "refused" => Ok(()),
         others => Err(format!("{others:?}")),
     });
-    bed::until("nobody else is asked", || {
+    harness::until("nobody else is asked", || {
         bed.wait(replicas.create(&chaos(Some("refused")), true))
     });
     // Whether it will come is not known yet: it counts.
@@ -407,5 +408,5 @@ pub(crate) fn what_somebody_else_refuses_is_held_until_it_cannot_come_any_more(b
     replicas.one("refused", true).unwrap();
     let held = until_nothing_is_held(bed);
     assert!(held >= PATIENCE, "{held:?}");
-    bed::until("all is forgotten", || replicas.forget());
+    harness::until("all is forgotten", || replicas.forget());
 }

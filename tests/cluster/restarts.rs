@@ -6,12 +6,12 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use crate::bed::audit::ACCOUNT;
-use crate::bed::authority::Authority;
-use crate::bed::replicas::Settings;
-use crate::bed::webhook::HOST;
-use crate::bed::{Bed, until, within};
-use crate::guarded::{Guarded, LONG, questions};
+use crate::harness::audit::ACCOUNT;
+use crate::harness::authority::Authority;
+use crate::harness::replicas::Settings;
+use crate::harness::webhook::HOST;
+use crate::harness::{Bed, until, within};
+use crate::support::guarded::{Guarded, LONG, questions};
 
 const SECRET: &str = "firebreak-tls";
 const OWN: &str = "--namespace=firebreak";

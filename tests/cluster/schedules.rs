@@ -8,14 +8,14 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::bed::audit::ACCOUNT;
-use crate::bed::nodes::stateful_set;
-use crate::bed::{Bed, until, within};
-use crate::followed::Story;
-use crate::guarded::{PLACE, PODS};
-use crate::moods::{Template, engine, failure, kill, spec};
-use crate::runs::{RUN_UID, Runs, text};
-use crate::tools::Mood;
+use crate::harness::audit::ACCOUNT;
+use crate::harness::nodes::stateful_set;
+use crate::harness::{Bed, until, within};
+use crate::support::guarded::{PLACE, PODS};
+use crate::support::run_history::Story;
+use crate::support::runs::{RUN_UID, Runs, text};
+use crate::support::tools::Mood;
+use crate::tool_failures::{Template, engine, failure, kill, spec};
 
 /// How many guards there are.
 const GUARDS: usize = 3;

@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::bed::audit::ACCOUNT;
-use crate::bed::balancer::Mode;
-use crate::bed::{Bed, stays, until};
-use crate::guarded::{PLACE, PODS};
-use crate::moods::{failure, lasting, spec};
-use crate::operators::with_storage;
-use crate::runs::{DEADLINE, RUN_UID, Runs, binding, recovery, text};
-use crate::tools::Mood;
+use crate::harness::audit::ACCOUNT;
+use crate::harness::balancer::Mode;
+use crate::harness::{Bed, stays, until};
+use crate::support::guarded::{PLACE, PODS};
+use crate::support::operators::with_storage;
+use crate::support::runs::{DEADLINE, RUN_UID, Runs, binding, recovery, text};
+use crate::support::tools::Mood;
+use crate::tool_failures::{failure, lasting, spec};
 
 /// The annotation of a chaos object with the fence of its run.
 const FENCE: &str = "firebreak.dev/fence";
@@ -130,7 +130,7 @@ pub(crate) fn an_emergency_stop_ends_what_runs_and_nothing_starts(bed: &Bed) {
     runs.reaches(name, &["Active"]);
     // Nobody is there to judge: what stops never waits for that.
     runs.guarded.guards.balancer.set_mode(Mode::Refuse);
-    let refused = bed.create(&crate::guarded::chaos("another", 1), "podchaos");
+    let refused = bed.create(&crate::support::guarded::chaos("another", 1), "podchaos");
     let refused = refused.expect_err("nobody could judge it");
     assert!(refused.contains("failed calling webhook"), "{refused}");
     bed.apply(

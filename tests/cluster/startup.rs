@@ -8,9 +8,9 @@ use kube::api::{Api, DynamicObject, PostParams};
 use kube::core::{ApiResource, GroupVersionKind};
 use serde_json::{Value, json};
 
-use crate::bed::replicas::Settings;
-use crate::bed::{Bed, until};
 use crate::cluster;
+use crate::harness::replicas::Settings;
+use crate::harness::{Bed, until};
 use crate::schedules::number;
 
 /// How many pods there are where `FIREBREAK_PODS` does not say, how many are created at a time, and how often the guard is

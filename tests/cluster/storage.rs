@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::backups_around::{Given, LONG};
-use crate::bed::{Bed, within};
+use crate::backup_dependencies::{Given, LONG};
+use crate::harness::{Bed, within};
 use crate::s3::{ID, SECRET, Store};
 
 /// Waits until the condition says this for this reason.

@@ -5,10 +5,10 @@ use firebreak::cli::inputs::manifest::Reader;
 use jiff::{Timestamp, ToSpan as _};
 use serde_json::{Value, json};
 
-use crate::bed::Bed;
-use crate::guarded::{PLACE, PODS, chaos};
-use crate::installation::{INSTALL, path, remove, settled};
-use crate::runs::{Runs, recovery};
+use crate::harness::Bed;
+use crate::support::guarded::{PLACE, PODS, chaos};
+use crate::support::installation::{INSTALL, path, remove, settled};
+use crate::support::runs::{Runs, recovery};
 
 /// What the last release installs; `make released` records it.
 const BEFORE: &str = "tests/data/released/install.yaml";

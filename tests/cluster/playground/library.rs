@@ -9,8 +9,8 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use super::of_kind;
-use crate::bed::Bed;
-use crate::runs::{LONGEST, recovery, text};
+use crate::harness::Bed;
+use crate::support::runs::{LONGEST, recovery, text};
 
 /// How many experiments the library has.
 const SCENARIOS: usize = 69;

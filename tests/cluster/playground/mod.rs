@@ -13,14 +13,14 @@ use firebreak::cli::inputs::manifest::Reader;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::bed::balancer::{Balancer, get};
-use crate::bed::replicas::{Replicas, Settings};
-use crate::bed::webhook::{Registered, registrations};
-use crate::bed::{Bed, Beside, Process, firebreak, until};
-use crate::followed::Followed;
-use crate::runbook;
-use crate::runs::{looked_at, text};
-use crate::tools::Tools;
+use crate::harness::balancer::{Balancer, get};
+use crate::harness::replicas::{Replicas, Settings};
+use crate::harness::webhook::{Registered, registrations};
+use crate::harness::{Bed, Beside, Process, firebreak, until};
+use crate::support::run_history::Followed;
+use crate::support::runbook;
+use crate::support::runs::{looked_at, text};
+use crate::support::tools::Tools;
 
 /// Where the experiments are, and their policies: the library, and one of the playground's own.
 const EXPERIMENTS: [&str; 2] = ["manifests/experiments", "examples/playground"];
@@ -143,7 +143,8 @@ pub(crate) fn dashboard(bed: &Bed) {
 
 /// Prometheus as people start it, once it has read something.
 fn prometheus(playground: &Playground<'_>, port: &str) -> Process {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/monitoring/prometheus");
+    let script =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/manifests/monitoring/prometheus");
     let replicas = playground.guards.each.iter();
     let ports = replicas.map(|it| it.ops.port().to_string());
     let mut process = Process::start("prometheus", playground.bed.folder(), &script, ports);

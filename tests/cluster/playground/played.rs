@@ -6,9 +6,9 @@ use std::time::Duration;
 use kube::Client;
 use serde_json::{Value, json};
 
-use crate::bed::nodes::{TAKES_ITS_TIME, slow_pods};
-use crate::bed::{Bed, Beside, ask};
-use crate::runs::text;
+use crate::harness::nodes::{TAKES_ITS_TIME, slow_pods};
+use crate::harness::{Bed, Beside, ask};
+use crate::support::runs::text;
 
 /// How often whoever is played looks.
 const LOOK: Duration = Duration::from_millis(500);

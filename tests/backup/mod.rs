@@ -1,0 +1,5 @@
+//! Backup defaults and storage checks.
+
+pub(crate) mod properties;
+pub(crate) mod spec;
+pub(crate) mod storage;

@@ -1,0 +1,5 @@
+//! The blast radius, compared with brute force.
+
+pub(crate) mod isolation;
+pub(crate) mod radius;
+pub(crate) mod worst_case;

@@ -1,0 +1,597 @@
+//! What random cases prove, once more in cases that can be read.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use firebreak::blast::{BlastRadius, Impact, measure};
+use firebreak::fault::{
+    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Mode, Namespaces, NodeQuery,
+    NodeTarget, Overlap, PodQuery, Selection, Sets, Surroundings, Target, Tool, read,
+};
+use firebreak::inventory::{Active, Inventory, Origin, Quorum};
+use firebreak::object::Object;
+use serde_json::{Value, json};
+
+/// A cluster of PostgreSQL: `pg-0` is the primary, `pg-1` and `pg-2` follow, each on its node, and
+/// the primary has a budget of its own. Beside it a Job, which is done.
+fn postgres() -> Vec<Value> {
+    let pod = |name: &str, phase: &str, labels: &Value, owner: &Value| {
+        let metadata = json!({"name": name, "namespace": "db", "labels": labels,
+                              "ownerReferences": [owner]});
+        let conditions = json!([{"type": "Ready", "status": "True"}]);
+        json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+               "spec": {"nodeName": format!("on-{name}")},
+               "status": {"phase": phase, "conditions": conditions}})
+    };
+    let role = |role: &str| json!({"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance", "cnpg.io/instanceRole": role});
+    let version = "postgresql.cnpg.io/v1";
+    let cluster =
+        json!({"apiVersion": version, "kind": "Cluster", "name": "pg", "controller": true});
+    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "name": "load", "controller": true});
+    let selector = json!({"matchLabels": {"cnpg.io/instanceRole": "primary"}});
+    vec![
+        json!({"apiVersion": version, "kind": "Cluster", "spec": {"instances": 3},
+               "metadata": {"name": "pg", "namespace": "db"}}),
+        pod("pg-0", "Running", &role("primary"), &cluster),
+        pod("pg-1", "Running", &role("replica"), &cluster),
+        pod("pg-2", "Running", &role("replica"), &cluster),
+        pod("load-0", "Succeeded", &json!({}), &job),
+        json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+               "metadata": {"name": "pg-primary", "namespace": "db"},
+               "spec": {"minAvailable": 1, "selector": selector}}),
+    ]
+}
+
+fn inventory() -> Inventory {
+    Inventory::from_objects(
+        &crate::inventory::clusters::read(postgres()),
+        Origin::Recorded,
+    )
+}
+
+/// The cluster, and these as well.
+fn inventory_with(more: impl IntoIterator<Item = Value>) -> Inventory {
+    let mut objects = postgres();
+    objects.extend(more);
+    Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded)
+}
+
+/// All pods of these names.
+fn named(names: &[&str]) -> Target {
+    let query = PodQuery {
+        names: Some(names.iter().map(|&name| name.to_owned()).collect()),
+        ..PodQuery::default()
+    };
+    target(query)
+}
+
+fn target(query: PodQuery) -> Target {
+    let selection = Selection {
+        queries: vec![query],
+        ..Selection::default()
+    };
+    Target {
+        selection,
+        mode: Mode::All,
+        mode_field: String::new(),
+        value_field: String::new(),
+        selector_field: String::new(),
+    }
+}
+
+fn fault(effect: Effect, aim: Aim) -> Fault {
+    Fault {
+        action: Action::PodKill,
+        effect,
+        aim,
+        lifetime: Lifetime::For(Duration::from_mins(1)),
+        overlap: Overlap::AtMost(1),
+        intensity: Intensity::default(),
+        field: "spec".to_owned(),
+        duration_field: "spec.duration".to_owned(),
+        later: false,
+    }
+}
+
+fn down(names: &[&str]) -> Fault {
+    fault(Effect::Down, Aim::Pods(named(names)))
+}
+
+fn cut(from: &[&str], to: Target) -> Fault {
+    let from = named(from);
+    fault(Effect::Isolated, Aim::Cut { from, to })
+}
+
+fn experiment(faults: Vec<Fault>) -> Experiment {
+    let object = json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+                        "metadata": {"name": "chaos", "namespace": "db"}});
+    Experiment {
+        object: Object::new(object).unwrap().reference().clone(),
+        tool: Tool::Litmus,
+        faults,
+        schedule: None,
+        notes: Vec::new(),
+        refusals: Vec::new(),
+        dormant: false,
+        declared: true,
+    }
+}
+
+fn radius(faults: Vec<Fault>) -> BlastRadius {
+    measure(&experiment(faults), &inventory())
+}
+
+/// What the faults do to the cluster.
+fn impact(faults: Vec<Fault>) -> Impact {
+    of_cluster(&radius(faults), &inventory())
+}
+
+fn of_cluster(radius: &BlastRadius, inventory: &Inventory) -> Impact {
+    let mut impacts = radius.impacts.iter();
+    let found = impacts.find(|it| inventory.group(it.group).kind == "Cluster");
+    found.expect("the cluster is reached").clone()
+}
+
+#[test]
+fn a_slow_primary_has_no_standby_when_another_fault_takes_them() {
+    let slow = fault(Effect::Degraded, Aim::Pods(named(&["pg-0"])));
+    assert_eq!(impact(vec![slow.clone()]).standbys_left, Some(2));
+    let both = impact(vec![slow, down(&["pg-1", "pg-2"])]);
+    assert_eq!((both.primary, both.standbys_left), (true, Some(0)));
+}
+
+#[test]
+fn a_fault_on_the_standbys_counts_with_a_live_one_on_the_primary() {
+    let live = |names: &[&str], records: Option<&str>| {
+        let inventory = inventory();
+        let records = records.and_then(|name| inventory.find_pod("db", name));
+        let active = Active {
+            experiment: Arc::new(experiment(vec![down(names)])),
+            records: records.map(|pod| vec![pod, pod]),
+            started: None,
+            workflow: None,
+        };
+        let inventory = inventory.with_active(vec![active]);
+        let found = measure(&experiment(vec![down(&["pg-1"])]), &inventory);
+        of_cluster(&found, &inventory)
+    };
+    let found = live(&["pg-0"], None);
+    assert_eq!((found.primary, found.standbys_left), (false, Some(1)));
+    assert_eq!((found.lost, found.hits), (2, 1));
+    let found = live(&["pg-0", "pg-2"], Some("pg-0"));
+    assert_eq!(
+        (found.lost, found.standbys_left),
+        (2, Some(1)),
+        "the records"
+    );
+    assert_eq!(live(&["pg-2"], None).standbys_left, None);
+}
+
+#[test]
+fn a_partition_inside_a_cluster_is_felt_by_the_budget_of_its_primary() {
+    let inside = radius(vec![cut(&["pg-0"], named(&["pg-1", "pg-2"]))]);
+    let [budget] = inside.budgets.as_slice() else {
+        panic!("one budget: {:?}", inside.budgets);
+    };
+    assert_eq!((budget.lost, budget.allowed), (1, 0));
+    assert!(
+        radius(vec![cut(&["pg-0"], named(&["load-0"]))])
+            .budgets
+            .is_empty()
+    );
+}
+
+#[test]
+fn a_cut_from_outside_the_cluster_degrades_the_near_side_and_waits_for_nobody() {
+    let outside = target(PodQuery {
+        addresses: Some(vec!["192.0.2.1".to_owned()]),
+        ..PodQuery::default()
+    });
+    let found = radius(vec![cut(&["pg-0"], outside)]);
+    assert!(!found.faults[0].armed);
+    let found = of_cluster(&found, &inventory());
+    assert_eq!(
+        (found.effect, found.lost, found.hits),
+        (Effect::Degraded, 0, 1)
+    );
+    assert!(radius(vec![cut(&["pg-0"], named(&["nobody"]))]).faults[0].armed);
+}
+
+#[test]
+fn members_that_cannot_ask_the_api_server_who_leads_are_lost() {
+    let mut objects = postgres();
+    objects.push(json!({"apiVersion": "v1", "kind": "Service",
+        "metadata": {"name": "kubernetes", "namespace": "default"},
+        "spec": {"clusterIP": "10.96.0.1"}}));
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded);
+    for address in ["10.96.0.1", "kubernetes.default.svc"] {
+        let api_server = target(PodQuery {
+            addresses: Some(vec![address.to_owned()]),
+            ..PodQuery::default()
+        });
+        let silenced = experiment(vec![cut(&["pg-0", "pg-1"], api_server)]);
+        let found = measure(&silenced, &inventory);
+        assert_eq!(found.faults[0].cuts.len(), 1, "{address}");
+        let found = of_cluster(&found, &inventory);
+        let told = (found.effect, found.lost, found.hits);
+        assert_eq!(told, (Effect::Isolated, 2, 2), "{address}");
+    }
+}
+
+#[test]
+fn members_that_cannot_ask_the_pods_of_the_api_server_are_lost_as_well() {
+    let mut objects = postgres();
+    let server = |name: &str, labels: Value| {
+        json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": name, "namespace": "kube-system", "labels": labels},
+            "spec": {"nodeName": "control"},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    };
+    objects.push(server("api", json!({"component": "kube-apiserver"})));
+    objects.push(server("second", json!({"component": "kube-apiserver"})));
+    objects.push(server("dns", json!({"k8s-app": "kube-dns"})));
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded);
+    let members: &[&str] = &["pg-0", "pg-1"];
+    let cases: [(&[&str], &[&str], _); 7] = [
+        (members, &["api"], (Effect::Isolated, 2, 2)),
+        (members, &["api", "dns"], (Effect::Isolated, 2, 2)),
+        (&["api"], members, (Effect::Isolated, 2, 2)),
+        (
+            &["api"],
+            &["second", "pg-0", "pg-1"],
+            (Effect::Isolated, 2, 2),
+        ),
+        // Whoever asks nobody who leads goes on.
+        (&["pg-0", "pg-1", "dns"], &["api"], (Effect::Isolated, 2, 2)),
+        // With a member beyond, too, the cut between them tells it.
+        (members, &["api", "pg-1"], (Effect::Isolated, 2, 2)),
+        (members, &["dns"], (Effect::Degraded, 0, 2)),
+    ];
+    for (from, to, told) in cases {
+        let found = measure(&experiment(vec![cut(from, named(to))]), &inventory);
+        let beside = found.impacts.iter().filter(|it| it.size == 1);
+        let beside: Vec<Effect> = beside.map(|it| it.effect).collect();
+        assert!(
+            beside.iter().all(|it| *it == Effect::Degraded),
+            "{beside:?}"
+        );
+        let found = of_cluster(&found, &inventory);
+        assert_eq!(
+            (found.effect, found.lost, found.hits),
+            told,
+            "{from:?} {to:?}"
+        );
+    }
+    // One of two is drawn, which may be the member, and no more than one.
+    let mut drawn = cut(&["pg-0", "dns"], named(&["api"]));
+    if let Aim::Cut { from, .. } = &mut drawn.aim {
+        from.mode = Mode::One;
+    }
+    let found = measure(&experiment(vec![drawn]), &inventory);
+    assert_eq!(found.pods, 2, "one on either side");
+    let found = of_cluster(&found, &inventory);
+    assert_eq!((found.lost, found.hits), (1, 1));
+}
+
+#[test]
+fn who_asks_nobody_who_leads_does_not_miss_the_api_server() {
+    let labels = json!({"component": "kube-apiserver"});
+    let metadata = json!({"name": "api", "namespace": "kube-system", "labels": labels});
+    let server = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata});
+    let parted = experiment(vec![cut(&["load-0"], named(&["api"]))]);
+    let found = measure(&parted, &inventory_with([server]));
+    assert_eq!((found.pods, found.faults[0].cuts.len()), (2, 0));
+}
+
+#[test]
+fn what_never_acts_shares_no_draw_with_what_does() {
+    let never = Fault {
+        lifetime: Lifetime::Never,
+        ..down(&["pg-0"])
+    };
+    assert_eq!(impact(vec![never.clone(), down(&["pg-0"])]).lost, 1);
+    assert!(radius(vec![never]).impacts.is_empty());
+}
+
+#[test]
+fn a_fault_that_names_a_missing_node_waits_and_may_reach_everything() {
+    let query = NodeQuery {
+        names: vec!["missing".to_owned()],
+        labels: None,
+        ..NodeQuery::default()
+    };
+    let nodes = NodeTarget {
+        nodes: Some(query.clone()),
+        hosting: None,
+        mode: Mode::All,
+        field: String::new(),
+    };
+    let found = radius(vec![fault(Effect::Down, Aim::Nodes(nodes))]);
+    let reach = &found.faults[0];
+    assert!(reach.armed && reach.addressable.len() == inventory().groups().len());
+    let on_missing = target(PodQuery {
+        nodes: Some(query),
+        ..PodQuery::default()
+    });
+    let found = radius(vec![fault(Effect::Down, Aim::Pods(on_missing))]);
+    assert!(found.faults[0].armed && found.pods == 0);
+}
+
+#[test]
+fn sets_of_pods_on_a_missing_node_fail_as_the_tool_does() {
+    let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "one"}});
+    let drawn = |node: &str| {
+        let query = NodeQuery {
+            names: vec![node.to_owned()],
+            ..NodeQuery::default()
+        };
+        let target = target(PodQuery {
+            nodes: Some(query),
+            ..PodQuery::default()
+        });
+        let (sets, most) = (Sets::Owners, 1);
+        fault(Effect::Down, Aim::Each { target, sets, most })
+    };
+    let drawn = experiment(vec![drawn("missing"), drawn("one")]);
+    let found = measure(&drawn, &inventory_with([node]));
+    let fails: Vec<bool> = found.faults.iter().map(|it| it.fails).collect();
+    assert_eq!(fails, [true, false]);
+}
+
+#[test]
+fn nobody_waits_for_who_may_mount_a_claim() {
+    let claimed = target(PodQuery {
+        claims: Some(vec!["data".to_owned()]),
+        ..PodQuery::default()
+    });
+    let found = radius(vec![fault(Effect::Down, Aim::Pods(claimed))]);
+    assert_eq!((found.faults[0].armed, found.pods), (false, 0));
+}
+
+#[test]
+fn only_what_strikes_again_by_itself_awaits_workloads_without_pods() {
+    let idle = json!({"apiVersion": "apps/v1", "kind": "Deployment",
+        "metadata": {"name": "idle", "namespace": "db"}, "spec": {"replicas": 0}});
+    let inventory = inventory_with([idle]);
+    let awaited = |group: &str| {
+        let everyone = Aim::Pods(target(PodQuery::default()));
+        let mut kill = experiment(vec![Fault {
+            lifetime: Lifetime::Instant,
+            ..fault(Effect::Down, everyone)
+        }]);
+        group.clone_into(&mut kill.object.group);
+        measure(&kill, &inventory).faults[0].empty.len()
+    };
+    assert_eq!(awaited("apps"), 1, "a workload starts it anew");
+    assert_eq!(awaited("litmuschaos.io"), 0);
+}
+
+#[test]
+fn the_zones_are_those_of_the_nodes_of_whoever_may_be_hit() {
+    let node = |(name, zone): (&str, &str)| {
+        let labels = json!({"topology.kubernetes.io/zone": zone});
+        json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}})
+    };
+    let nodes = [("on-pg-0", "b"), ("on-pg-1", "a"), ("on-pg-2", "c")];
+    let inventory = inventory_with(nodes.map(node));
+    let found = measure(&experiment(vec![down(&["pg-0", "pg-1"])]), &inventory);
+    assert_eq!(found.zones, ["a", "b"]);
+}
+
+#[test]
+fn a_database_that_needs_no_quorum_keeps_none() {
+    let (labels, version) = (json!({"app": "postgresql"}), "apps/v1");
+    let set = json!({"apiVersion": version, "kind": "StatefulSet",
+        "metadata": {"name": "single", "namespace": "db", "labels": labels},
+        "spec": {"replicas": 1, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
+                 "template": {"metadata": {"labels": labels}}}});
+    let owner = json!({"apiVersion": version, "kind": "StatefulSet", "name": "single",
+                       "controller": true});
+    let metadata = json!({"name": "single-0", "namespace": "db", "labels": labels,
+                          "ownerReferences": [owner]});
+    let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
+    let inventory = inventory_with([set, pod]);
+    let found = measure(&experiment(vec![down(&["single-0"])]), &inventory);
+    let impact = &found.impacts[0];
+    let database = inventory.group(impact.group).database.as_ref();
+    assert_eq!(database.map(|it| it.quorum), Some(Quorum::None));
+    assert_eq!((impact.lost, impact.quorum_kept), (1, None));
+}
+
+#[test]
+fn pods_that_are_unwell_or_done_are_hit_and_not_lost() {
+    let mut objects = postgres();
+    objects[2]["status"]["phase"] = json!("Pending");
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded);
+    let everyone = target(PodQuery::default());
+    let all = experiment(vec![fault(Effect::Down, Aim::Pods(everyone))]);
+    let found = measure(&all, &inventory);
+    assert_eq!(found.pods, 4);
+    let job = found.impacts.iter().find(|it| it.size == 0).unwrap();
+    assert_eq!((job.candidates, job.hits, job.lost), (0, 0, 0));
+    let cluster = of_cluster(&found, &inventory);
+    assert_eq!((cluster.hits, cluster.lost), (3, 2));
+}
+
+#[test]
+fn a_quorum_that_a_live_experiment_breaks_is_not_kept() {
+    let faults = |faults| {
+        let active = Active {
+            experiment: Arc::new(experiment(vec![down(&["pg-0", "pg-1", "pg-2"])])),
+            records: None,
+            started: None,
+            workflow: None,
+        };
+        let inventory = inventory().with_active(vec![active]);
+        of_cluster(&measure(&experiment(faults), &inventory), &inventory).quorum_kept
+    };
+    assert_eq!(faults(vec![down(&["pg-2"])]), Some(false));
+    let slow = fault(Effect::Degraded, Aim::Pods(named(&["pg-2"])));
+    assert_eq!(faults(vec![slow]), None);
+}
+
+#[test]
+fn assumed_pods_are_lost_with_whichever_node_is_drawn() {
+    let mut objects = postgres();
+    objects.retain(|it| it["kind"] != "Pod");
+    for node in ["one", "two"] {
+        let metadata = json!({"name": node});
+        objects.push(json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}));
+    }
+    let inventory = Inventory::from_objects(
+        &crate::inventory::clusters::read(objects),
+        Origin::Manifests,
+    );
+    let nodes = NodeTarget {
+        nodes: None,
+        hosting: None,
+        mode: Mode::One,
+        field: String::new(),
+    };
+    let drain = experiment(vec![fault(Effect::Down, Aim::Nodes(nodes))]);
+    let found = of_cluster(&measure(&drain, &inventory), &inventory);
+    assert_eq!((found.lost, found.hits), (3, 3));
+}
+
+#[test]
+fn stress_on_processor_and_memory_is_one_draw() {
+    let spec = json!({"selector": {"namespaces": ["db"]}, "mode": "one", "duration": "1m",
+                      "stressors": {"cpu": {"workers": 1}, "memory": {"size": "1GB"}}});
+    let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "StressChaos",
+                        "metadata": {"name": "stress", "namespace": "db"}, "spec": spec});
+    let experiment = read(&Object::new(object).unwrap(), Surroundings::NONE)
+        .unwrap()
+        .unwrap();
+    assert_eq!(experiment.faults.len(), 2);
+    let found = measure(&experiment, &inventory());
+    let cluster = of_cluster(&found, &inventory());
+    assert_eq!(
+        (found.pods, cluster.lost, cluster.standbys_left),
+        (1, 1, Some(2))
+    );
+}
+
+/// The cluster, and on the node of its primary a pod of another namespace.
+fn with_a_neighbour(host_network: bool) -> Inventory {
+    let mut objects = postgres();
+    objects.push(json!({"apiVersion": "v1", "kind": "Pod",
+        "metadata": {"name": "proxy", "namespace": "web"},
+        "spec": {"nodeName": "on-pg-0", "hostNetwork": host_network},
+        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}));
+    Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded)
+}
+
+/// A fault of that neighbour.
+fn beside(action: Action, effect: Effect, node_disk: bool) -> Fault {
+    let query = PodQuery {
+        namespaces: Namespaces::Named(vec!["web".to_owned()]),
+        ..PodQuery::default()
+    };
+    Fault {
+        action,
+        intensity: Intensity {
+            node_disk,
+            ..Intensity::default()
+        },
+        ..fault(effect, Aim::Pods(target(query)))
+    }
+}
+
+/// What a fault of the neighbour does to the cluster: its worst effect, and how many are hit and lost.
+fn felt(host_network: bool, fault: Fault) -> Option<(Effect, u32, u32)> {
+    let inventory = with_a_neighbour(host_network);
+    let found = measure(&experiment(vec![fault]), &inventory);
+    let mut impacts = found.impacts.iter();
+    let cluster = impacts.find(|it| inventory.group(it.group).kind == "Cluster")?;
+    assert!(cluster.primary && found.nodes == 1);
+    Some((cluster.effect, cluster.hits, cluster.lost))
+}
+
+#[test]
+fn a_network_that_a_pod_shares_with_its_node_is_disturbed_for_everything_there() {
+    let loss = beside(Action::NetworkLoss, Effect::Isolated, false);
+    assert_eq!(felt(false, loss.clone()), None);
+    assert_eq!(felt(true, loss), Some((Effect::Isolated, 1, 1)));
+    let by_policy = beside(Action::NetworkPartition, Effect::Isolated, false);
+    assert_eq!(felt(true, by_policy), None, "a NetworkPolicy");
+}
+
+#[test]
+fn a_fault_of_nodes_is_aimed_at_no_pod_whose_network_it_disturbs() {
+    let nodes = NodeTarget {
+        nodes: None,
+        hosting: None,
+        mode: Mode::All,
+        field: String::new(),
+    };
+    let slow = Fault {
+        action: Action::NetworkDelay,
+        ..fault(Effect::Degraded, Aim::Nodes(nodes))
+    };
+    let found = measure(&experiment(vec![slow]), &with_a_neighbour(true));
+    assert_eq!(found.faults[0].on_node_network, None);
+}
+
+#[test]
+fn a_cut_from_a_shared_network_parts_everything_there_from_the_far_end() {
+    let parted = |host_network| {
+        let cut = Fault {
+            action: Action::NetworkLoss,
+            ..cut(&["proxy"], named(&["pg-1", "pg-2"]))
+        };
+        let inventory = with_a_neighbour(host_network);
+        let found = of_cluster(&measure(&experiment(vec![cut]), &inventory), &inventory);
+        (found.effect, found.hits, found.lost)
+    };
+    assert_eq!(parted(false), (Effect::Degraded, 2, 0));
+    assert_eq!(parted(true), (Effect::Isolated, 3, 2));
+}
+
+#[test]
+fn the_device_and_the_disk_of_a_node_are_those_of_everything_there() {
+    let slow = beside(Action::BlockDelay, Effect::Degraded, false);
+    assert_eq!(felt(false, slow), Some((Effect::Degraded, 1, 0)));
+    let full = |node_disk| beside(Action::DiskFill, Effect::Down, node_disk);
+    assert_eq!(felt(false, full(true)), Some((Effect::Down, 1, 1)));
+    assert_eq!(felt(false, full(false)), None);
+}
+
+#[test]
+fn a_live_fault_in_another_namespace_counts_where_its_node_feels_it() {
+    let lost = |node_disk| {
+        let inventory = with_a_neighbour(false);
+        let fault = beside(Action::DiskFill, Effect::Down, node_disk);
+        let active = Active {
+            experiment: Arc::new(experiment(vec![fault])),
+            records: inventory.find_pod("web", "proxy").map(|pod| vec![pod]),
+            started: None,
+            workflow: None,
+        };
+        let inventory = inventory.with_active(vec![active]);
+        let found = measure(&experiment(vec![down(&["pg-1"])]), &inventory);
+        of_cluster(&found, &inventory).lost
+    };
+    assert_eq!((lost(false), lost(true)), (1, 2));
+}
+
+#[test]
+fn a_live_fault_of_a_shared_network_counts_in_other_namespaces() {
+    let lost = |host_network| {
+        let inventory = with_a_neighbour(host_network);
+        let loss = beside(Action::NetworkLoss, Effect::Isolated, false);
+        let active = Active {
+            experiment: Arc::new(experiment(vec![loss])),
+            records: None,
+            started: None,
+            workflow: None,
+        };
+        let inventory = inventory.with_active(vec![active]);
+        let found = measure(&experiment(vec![down(&["pg-1"])]), &inventory);
+        of_cluster(&found, &inventory).lost
+    };
+    assert_eq!((lost(false), lost(true)), (1, 2));
+}

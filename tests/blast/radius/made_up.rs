@@ -1,0 +1,293 @@
+//! Objects made up from the definitions of the tools themselves: every kind and every field, as deep as they
+//! go, with what a field may hold and with what it may not. Whatever they say there is one verdict, and where
+//! brute force can tell how many they hit, it is as many.
+//!
+//! Where the definitions are not at hand nothing is tried, and the test says so.
+
+use std::fs;
+use std::path::Path;
+use std::sync::LazyLock;
+
+use fastrand::Rng;
+use firebreak::blast::measure;
+use firebreak::cli::examples::now;
+use firebreak::cli::inputs::manifest::Reader;
+use firebreak::fault::{Aim, Experiment, read};
+use firebreak::inventory::Inventory;
+use firebreak::judge::{Decision, judge};
+use firebreak::object::Object;
+use firebreak::policy::PolicySet;
+use firebreak::request::{Request, User};
+use firebreak::yaml;
+use serde_json::{Map, Value, json};
+
+use super::case::{Case, Scene};
+use super::compare::Truth;
+use super::{A_SCENE, check};
+use crate::readers::mangled::oddities;
+use crate::support::source::source;
+
+/// A kind that a tool defines.
+struct Definition {
+    version: String,
+    kind: String,
+    /// What its spec may hold.
+    spec: Value,
+}
+
+static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
+    let folders = ["chaos-mesh", "litmus", "argo"].map(|tool| root.join(tool).join("crds"));
+    let files = folders.iter().filter_map(|it| fs::read_dir(it).ok());
+    let mut files: Vec<_> = files.flatten().map(|it| it.unwrap().path()).collect();
+    files.sort();
+    let yaml = |path: &&std::path::PathBuf| path.extension().is_some_and(|it| it == "yaml");
+    let texts = files.iter().filter(yaml).map(fs::read_to_string);
+    texts.flat_map(|text| definitions(&text.unwrap())).collect()
+});
+
+fn definitions(text: &str) -> Vec<Definition> {
+    let documents = yaml::read(text, usize::MAX).into_iter().flatten();
+    let definition = |document: yaml::Document| {
+        let spec = &document.value["spec"];
+        let version = &spec["versions"][0];
+        let schema = version.pointer("/schema/openAPIV3Schema/properties/spec")?;
+        Some(Definition {
+            version: format!("{}/{}", spec["group"].as_str()?, version["name"].as_str()?),
+            kind: spec["names"]["kind"].as_str()?.to_owned(),
+            spec: schema.clone(),
+        })
+    };
+    documents.filter_map(definition).collect()
+}
+
+/// What fields of these names hold more often than not, in JSON: else hardly anything would be hit.
+const USUAL: [(&str, &[&str]); 19] = [
+    (
+        "appinfo",
+        &[r#"{"appns": "a", "applabel": "app=x", "appkind": "statefulset"}"#],
+    ),
+    ("children", &[r#"["step"]"#, r#"["step", "entry"]"#, "[]"]),
+    ("chaosServiceAccount", &[r#""litmus-admin""#]),
+    ("deadline", &[r#""10m""#, r#""1s""#]),
+    ("duration", &[r#""30s""#, r#""5m""#, r#""0s""#, r#""""#]),
+    ("engineState", &[r#""active""#, r#""active""#, r#""stop""#]),
+    ("entry", &[r#""entry""#]),
+    ("entrypoint", &[r#""entry""#]),
+    (
+        "experiments",
+        &[
+            r#"[{"name": "pod-delete"}]"#,
+            r#"[{"name": "node-drain"}]"#,
+            r#"[{"name": "pod-network-loss", "spec": {"components": {"env": [{"name": "PODS_AFFECTED_PERC", "value": "50"}]}}}]"#,
+        ],
+    ),
+    (
+        "labelSelectors",
+        &[r#"{"app": "x"}"#, r#"{"app": "y"}"#, "{}"],
+    ),
+    (
+        "mode",
+        &[
+            r#""one""#,
+            r#""all""#,
+            r#""fixed""#,
+            r#""fixed-percent""#,
+            r#""random-max-percent""#,
+        ],
+    ),
+    ("name", &[r#""entry""#, r#""step""#, r#""x""#]),
+    (
+        "namespaces",
+        &[r#"["a"]"#, r#"["a", "b"]"#, "[]", r#"["a", "a"]"#],
+    ),
+    ("podPhaseSelectors", &[r#"["Running"]"#, "[]"]),
+    ("pods", &[r#"{"a": ["x-0", "y-1"]}"#, "{}"]),
+    (
+        "schedule",
+        &[r#""* * * * *""#, r#""@every 1h""#, r#""0 2 * * 1""#],
+    ),
+    (
+        "templateType",
+        &[
+            r#""Serial""#,
+            r#""Parallel""#,
+            r#""PodChaos""#,
+            r#""NetworkChaos""#,
+            r#""Suspend""#,
+        ],
+    ),
+    (
+        "type",
+        &[
+            r#""PodChaos""#,
+            r#""NetworkChaos""#,
+            r#""StressChaos""#,
+            r#""Workflow""#,
+        ],
+    ),
+    ("value", &[r#""1""#, r#""2""#, r#""50""#, r#""100""#]),
+];
+
+/// What else texts and numbers say.
+const TEXTS: [&str; 8] = ["", "x", "a", "app=x", "1", "10ms", "all", "100%"];
+const NUMBERS: [i64; 7] = [0, 1, 2, 50, 100, -1, i64::MAX];
+
+/// How many values an object has at most, about.
+const VALUES: usize = 400;
+
+/// Somebody who fills in a form.
+struct Author<'r> {
+    rng: &'r mut Rng,
+    /// How many more values there may be.
+    left: usize,
+}
+
+impl Author<'_> {
+    fn one_of<'a, T>(&mut self, all: &'a [T]) -> &'a T {
+        &all[self.rng.usize(..all.len())]
+    }
+
+    fn value(&mut self, key: &str, schema: &Value) -> Value {
+        self.left = self.left.saturating_sub(1);
+        let kind = schema["type"].as_str().unwrap_or("object");
+        let usual = USUAL.iter().find(|(name, _)| *name == key);
+        match (self.rng.u8(..64), usual, schema["enum"].as_array()) {
+            (0, _, _) => self.one_of(&oddities()).clone(),
+            (1..56, Some((_, texts)), _) if fits(texts[0], kind) => {
+                serde_json::from_str::<Value>(self.one_of::<&str>(texts)).unwrap()
+            }
+            (_, _, Some(permitted)) => self.one_of(permitted).clone(),
+            _ => self.any(key, kind, schema),
+        }
+    }
+
+    fn any(&mut self, key: &str, kind: &str, schema: &Value) -> Value {
+        match kind {
+            "array" => {
+                let length = self.rng.usize(..3);
+                let items = (0..length).map(|_| self.value(key, &schema["items"]));
+                items.collect()
+            }
+            "boolean" => json!(self.rng.bool()),
+            "integer" | "number" => json!(self.one_of(&NUMBERS)),
+            "string" => json!(self.one_of(&TEXTS)),
+            _ => self.map(schema),
+        }
+    }
+
+    fn map(&mut self, schema: &Value) -> Value {
+        let none = Map::new();
+        let fields = schema["properties"].as_object().unwrap_or(&none);
+        let required = schema["required"].as_array();
+        let required = |key: &String| required.is_some_and(|it| it.iter().any(|it| it == key));
+        let mut map = Map::new();
+        for (key, schema) in fields {
+            let one_in = if fields.len() > 12 { 8 } else { 3 };
+            if required(key) || self.left > 0 && self.rng.u8(..one_in) == 0 {
+                map.insert(key.clone(), self.value(key, schema));
+            }
+        }
+        self.named(&mut map, fields);
+        if self.rng.u8(..64) == 0 {
+            let unknown = *self.one_of(&["scheduler", "labelSelector", "x"]);
+            map.insert(unknown.to_owned(), json!({"cron": "@every 1m"}));
+        }
+        Value::Object(map)
+    }
+
+    /// Schedules and steps of workflows name the field that counts.
+    fn named(&mut self, map: &mut Map<String, Value>, fields: &Map<String, Value>) {
+        let kind = ["type", "templateType"]
+            .iter()
+            .find_map(|key| map.get(*key));
+        let Some(kind) = kind.and_then(Value::as_str) else {
+            return;
+        };
+        let field = fields
+            .iter()
+            .find(|(key, _)| key.eq_ignore_ascii_case(kind));
+        if let (Some((key, schema)), true) = (field, self.left > 0) {
+            let value = self.value(key, schema);
+            map.insert(key.clone(), value);
+        }
+    }
+}
+
+/// Whether a text in JSON is of this type.
+fn fits(text: &str, kind: &str) -> bool {
+    let first = match kind {
+        "string" => '"',
+        "array" => '[',
+        _ => '{',
+    };
+    text.starts_with(first)
+}
+
+fn made_up(rng: &mut Rng) -> Object {
+    let definition = &DEFINITIONS[rng.usize(..DEFINITIONS.len())];
+    let mut author = Author { rng, left: VALUES };
+    let spec = author.value("spec", &definition.spec);
+    let value = json!({"apiVersion": definition.version, "kind": definition.kind,
+        "metadata": {"name": "chaos", "namespace": "a"}, "spec": spec});
+    Object::new(value).unwrap()
+}
+
+/// Whether brute force ends.
+fn is_small(experiment: &Experiment) -> bool {
+    let faults = &experiment.faults;
+    let known = |aim: &Aim| !matches!(aim, Aim::Isolation(_));
+    (1..=3).contains(&faults.len()) && faults.iter().all(|fault| known(&fault.aim))
+}
+
+/// There is one verdict.
+fn judged(object: &Object, inventory: &Inventory, policies: &PolicySet) -> Decision {
+    let request = Request::create(object.clone(), User::default());
+    let verdict = judge(inventory, policies, &request, now());
+    let again = judge(inventory, policies, &request, now());
+    assert_eq!(verdict, again, "{}", object.value());
+    verdict.decision
+}
+
+#[test]
+fn whatever_the_definitions_permit_is_judged_and_hits_what_brute_force_finds() {
+    if DEFINITIONS.is_empty() {
+        println!("skipped: ../shared/upstream is not here");
+        return;
+    }
+    let policies = Reader::default().read_text("strict", &source("policies/strict.yaml").text);
+    let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
+    let policies = PolicySet::compile(&policies).unwrap();
+    let (mut denied, mut compared) = (0, 0);
+    let cases = crate::blast::worst_case::cases() / 5;
+    for seed in crate::blast::worst_case::seeds(cases.div_ceil(A_SCENE)) {
+        let mut rng = Rng::with_seed(seed);
+        let (scene, inventory) = Scene::random(&mut rng);
+        for _ in 0..A_SCENE {
+            let object = made_up(&mut rng);
+            denied += u64::from(judged(&object, &inventory, &policies) == Decision::Deny);
+            let Ok(Some(experiment)) = read(&object, inventory.surroundings()) else {
+                continue;
+            };
+            if is_small(&experiment) {
+                compared += 1;
+                let found = measure(&experiment, &inventory);
+                if Truth::new(&experiment, &inventory).agrees(&found).is_err() {
+                    let scene = scene.clone();
+                    let case = Case { scene, experiment }.shrink(|case| check(case).is_err());
+                    let difference = check(&case).unwrap_err();
+                    panic!(
+                        "seed {seed}: {difference}\n{}\n{}",
+                        object.value(),
+                        case.told()
+                    );
+                }
+            }
+        }
+    }
+    println!("{cases} objects: {denied} denied, {compared} compared with brute force");
+    assert!(
+        denied > cases / 20 && compared > cases / 20,
+        "{denied} {compared}"
+    );
+}

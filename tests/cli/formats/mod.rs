@@ -1,0 +1,598 @@
+//! The forms for pipelines: each is read back by a reader that is not ours, tells the same findings at the same places,
+//! and lets no name break it. `UPDATE=1` rewrites what is expected. Here they are those of `firebreak check`.
+
+mod others;
+mod people;
+mod readers;
+mod schema;
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::fs;
+
+use firebreak::object::on_one_line;
+use serde_json::{Value, json};
+
+use crate::support::command::{Ended, Folder};
+use crate::support::shop::{LEDGER, POLICY, assert_ends, failure, half, one};
+use crate::support::source::{root, source};
+use readers::{Command, Element, command, markdown, xml};
+use schema::Schema;
+
+/// Each format, and the ending of the file with what is expected of it.
+const FORMATS: [(&str, &str); 5] = [
+    ("sarif", "sarif.json"),
+    ("junit", "junit.xml"),
+    ("github", "github.txt"),
+    ("gitlab", "gitlab.json"),
+    ("markdown", "md"),
+];
+
+/// Warns of whatever hits more than one pod.
+const TRIAL: &str = "apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: trial}
+spec: {enforcement: Warn, limits: {maxPods: 1}}
+";
+
+const EXEMPTION: &str = "apiVersion: firebreak.dev/v1alpha1
+kind: Exemption
+metadata: {name: november}
+spec:
+  reason: the drill of this quarter
+  approvedBy: dba
+  policies: [production, trial]
+  permits: [BudgetExceeded, MaxPodsExceeded, MaxShareExceeded]
+  objects: {names: [drill]}
+  from: 2026-11-21T09:00:00Z
+  until: 2026-11-21T17:00:00Z
+";
+
+const ORDERS: &str = "# The database of the shop.
+apiVersion: pxc.percona.com/v1
+kind: PerconaXtraDBCluster
+metadata: {name: orders, namespace: shop}
+spec:
+  crVersion: 1.19.0
+  pxc: {size: 3, image: percona/percona-xtradb-cluster:8.4.7-7.1}
+";
+
+/// A denial, a warning, an exemption, something that is allowed, a file that cannot be read, a database without
+/// backups, and a file that is no object.
+fn examples() -> Folder {
+    let (half, one) = (half(), one());
+    let two = failure("kill-two", "mode: fixed\n  value: \"2\"");
+    let drill = failure("drill", "mode: all");
+    Folder::with(&[
+        ("policies/production.yaml", POLICY),
+        ("policies/trial.yaml", TRIAL),
+        ("policies/november.yaml", EXEMPTION),
+        ("shop/ledger.yaml", LEDGER),
+        ("shop/orders.yaml", ORDERS),
+        ("shop/values.yaml", "replicas: 3\n"),
+        ("chaos/half.yaml", &half),
+        ("chaos/two.yaml", &two),
+        ("chaos/one.yaml", &one),
+        ("chaos/drill.yaml", &drill),
+        ("chaos/broken.yaml", "kind: PodChaos\nspec: [\n"),
+    ])
+}
+
+fn check(folder: &Folder, format: &str, more: &[&str]) -> Ended {
+    let arguments = ["check", "chaos", "shop", "--policy", "policies"];
+    let now = ["--now", "2026-11-21T10:00:00Z", "--format", format];
+    folder.run(&[&arguments[..], &now, more].concat())
+}
+
+#[test]
+fn each_format_is_written_as_expected() {
+    let folder = examples();
+    for (format, ending) in FORMATS {
+        let ended = check(&folder, format, &[]);
+        assert_eq!((ended.code, ended.err.as_str()), (Some(2), ""), "{format}");
+        is_expected(&format!("check.{ending}"), &ended.out);
+    }
+}
+
+/// Holds what was written against a file.
+fn is_expected(name: &str, written: &str) {
+    let path = format!("tests/data/formats/{name}");
+    if std::env::var_os("UPDATE").is_some() {
+        fs::write(root().join(&path), written).unwrap();
+    }
+    assert_eq!(source(&path).text, written, "{path}: UPDATE=1 rewrites it");
+}
+
+#[test]
+fn the_exit_code_is_that_of_the_text() {
+    let folder = examples();
+    for (file, code) in [("chaos/one.yaml", 0), ("chaos/half.yaml", 1), ("chaos", 2)] {
+        for (format, _) in FORMATS.into_iter().chain([("text", "")]) {
+            let ended = folder.run(&["check", file, "shop/ledger.yaml", "--format", format]);
+            assert_eq!(ended.code, Some(code), "{format}: {}", ended.told());
+        }
+    }
+}
+
+fn sarif(folder: &Folder, more: &[&str]) -> Value {
+    sound(&check(folder, "sarif", more).json())
+}
+
+/// The run of a log that keeps the schema.
+fn sound(log: &Value) -> Value {
+    let schema = source("tests/data/formats/sarif-2.1.0.schema.json").text;
+    let problems = Schema(serde_json::from_str(&schema).unwrap()).problems(log);
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    let run = &log["runs"][0];
+    let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
+    for result in run["results"].as_array().unwrap() {
+        let index = usize::try_from(result["ruleIndex"].as_u64().unwrap()).unwrap();
+        assert_eq!(rules[index]["id"], result["ruleId"]);
+        assert!(result["suppressions"].is_array(), "{result}");
+    }
+    run.clone()
+}
+
+/// Rule, level, file and line of every result, and how many suppressions it has.
+fn results(run: &Value) -> Vec<(String, String, String, u64, usize)> {
+    let results = run["results"].as_array().unwrap().iter();
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
+    let told = results.map(|it| {
+        let place = &it["locations"][0]["physicalLocation"];
+        (
+            text(&it["ruleId"]),
+            text(&it["level"]),
+            text(&place["artifactLocation"]["uri"]),
+            place["region"]["startLine"].as_u64().unwrap(),
+            it["suppressions"].as_array().unwrap().len(),
+        )
+    });
+    told.collect()
+}
+
+#[test]
+fn sarif_keeps_its_schema_and_points_at_the_field_that_is_wrong() {
+    let folder = examples();
+    let run = sarif(&folder, &[]);
+    let found = results(&run);
+    let has = |rule: &str, level: &str, place: (&str, u64), lifted| {
+        let (file, line) = place;
+        let wanted = (
+            rule.to_owned(),
+            level.to_owned(),
+            file.to_owned(),
+            line,
+            lifted,
+        );
+        assert!(
+            found.contains(&wanted),
+            "{wanted:?} is not among {found:#?}"
+        );
+    };
+    // `value`, `mode`, the bracket that is not closed, and where the database begins.
+    has("MaxShareExceeded", "error", ("chaos/half.yaml", 7), 0);
+    has("MaxPodsExceeded", "warning", ("chaos/two.yaml", 7), 0);
+    has("MaxShareExceeded", "error", ("chaos/drill.yaml", 6), 1);
+    has("InputUnreadable", "error", ("chaos/broken.yaml", 2), 0);
+    has("NoBackups", "warning", ("shop/orders.yaml", 2), 0);
+    assert_eq!(run["invocations"][0]["executionSuccessful"], false);
+}
+
+#[test]
+fn the_schema_refuses_what_is_no_sarif() {
+    let log = check(&examples(), "sarif", &[]).json();
+    let schema = source("tests/data/formats/sarif-2.1.0.schema.json").text;
+    let schema = Schema(serde_json::from_str(&schema).unwrap());
+    assert!(schema.problems(&log).is_empty());
+    let result = "/runs/0/results/0";
+    let wrong = [
+        ("/version", json!("2.0.0")),
+        (&*format!("{result}/level"), json!("fatal")),
+        (
+            &*format!("{result}/locations/0/physicalLocation/region/startLine"),
+            json!(0),
+        ),
+        (&*format!("{result}/message"), json!({})),
+        (
+            &*format!("{result}/suppressions"),
+            json!([{"kind": "external", "by": "me"}]),
+        ),
+        (
+            "/runs/0/tool/driver/rules/0/helpUri",
+            json!("not an address"),
+        ),
+    ];
+    for (pointer, value) in wrong {
+        let mut log = log.clone();
+        let (parent, key) = pointer.rsplit_once('/').unwrap();
+        log.pointer_mut(parent).unwrap()[key] = value;
+        assert!(!schema.problems(&log).is_empty(), "{pointer}");
+    }
+}
+
+#[test]
+fn fingerprints_stay_while_lines_move_and_figures_change() {
+    let folder = examples();
+    let prints = |run: &Value| -> Vec<String> {
+        let results = run["results"].as_array().unwrap().iter();
+        let prints = results.map(|it| it["partialFingerprints"]["firebreak/v1"].to_string());
+        prints.collect()
+    };
+    let before = sarif(&folder, &[]);
+    let moved = half().replace("60", "70");
+    folder.add("chaos/half.yaml", &format!("# It was\n# moved.\n{moved}"));
+    let after = sarif(&folder, &[]);
+    assert_eq!(prints(&before), prints(&after));
+    assert_ne!(results(&before), results(&after));
+    let different: BTreeSet<String> = prints(&before).into_iter().collect();
+    assert_eq!(different.len(), prints(&before).len());
+}
+
+#[test]
+fn links_lead_to_where_the_documentation_can_be_read() {
+    let folder = examples();
+    let docs = [
+        "--docs",
+        "https://git.example.com/sre/firebreak/blob/main/docs/",
+    ];
+    let link = "https://git.example.com/sre/firebreak/blob/main/docs/checks.md#maxshareexceeded";
+    let run = sarif(&folder, &docs);
+    let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
+    assert!(rules.iter().any(|it| it["helpUri"] == link), "{rules:#?}");
+    let comment = markdown(&check(&folder, "markdown", &docs).out);
+    assert!(comment.links.iter().any(|it| it == link), "{comment:#?}");
+    let refused = check(&folder, "sarif", &["--docs", "docs"]);
+    assert_ends(&refused, 2, &["invalid value 'docs' for '--docs <URL>'"]);
+}
+
+/// The suites of a report that keeps what its readers agree on.
+fn junit(text: &str) -> Element {
+    let root = xml(text);
+    assert_eq!(root.name, "testsuites");
+    let outcomes = [
+        ("failures", "failure"),
+        ("errors", "error"),
+        ("skipped", "skipped"),
+    ];
+    for suite in root.all("testsuite").into_iter().chain([&root]) {
+        assert!(!suite.attributes["name"].is_empty());
+        assert_eq!(suite.number("tests"), suite.all("testcase").len());
+        for (counted, name) in outcomes {
+            assert_eq!(suite.number(counted), suite.all(name).len(), "{counted}");
+        }
+    }
+    for case in root.all("testcase") {
+        assert!(!case.attributes["classname"].is_empty() && !case.attributes["name"].is_empty());
+        assert!(case.attributes.contains_key("time"));
+        let below = case.children.iter().map(|it| it.name.as_str());
+        let (outcomes, others): (Vec<&str>, Vec<&str>) =
+            below.partition(|it| outcomes.iter().any(|(_, name)| name == it));
+        assert!(outcomes.len() <= 1, "{case:?}");
+        assert!(others.iter().all(|it| *it == "system-out"), "{case:?}");
+    }
+    root
+}
+
+#[test]
+fn junit_has_a_suite_a_file_and_a_case_an_object() {
+    let folder = examples();
+    let report = junit(&check(&folder, "junit", &[]).out);
+    let suites = report.all("testsuite");
+    let files: Vec<&str> = suites.iter().map(|it| &*it.attributes["name"]).collect();
+    let expected = [
+        "chaos/broken.yaml",
+        "chaos/drill.yaml",
+        "chaos/half.yaml",
+        "chaos/one.yaml",
+        "chaos/two.yaml",
+        "shop/ledger.yaml",
+        "shop/orders.yaml",
+        "shop/values.yaml",
+    ];
+    assert_eq!(files, expected);
+    let denied = report.all("failure");
+    assert_eq!(denied.len(), 1);
+    let said = check(&folder, "text", &[]).out;
+    let (_, denial) = said.split_once("kill-half is denied").expect("a denial");
+    let (denial, _) = denial
+        .split_once("it would be allowed")
+        .expect("a suggestion");
+    assert!(denied[0].text.contains(denial), "{}", denied[0].text);
+}
+
+/// The commands in a log that the runner of GitHub would take, all of them annotations, and its other lines.
+fn annotations(log: &str) -> (Vec<Command>, usize) {
+    let commands: Vec<Command> = log.lines().filter_map(command).collect();
+    for kind in ["error", "warning", "notice"] {
+        let shown = commands.iter().filter(|it| it.name == kind);
+        assert!(shown.count() <= 10, "more {kind}s than GitHub shows");
+    }
+    let known = ["col", "file", "line", "title"];
+    for command in &commands {
+        assert!(
+            ["error", "warning", "notice"].contains(&&*command.name),
+            "{command:?}"
+        );
+        assert!(
+            command.properties.keys().all(|it| known.contains(&&**it)),
+            "{command:?}"
+        );
+    }
+    let lines = log.lines().count() - commands.len();
+    (commands, lines)
+}
+
+#[test]
+fn github_gets_what_weighs_most_first() {
+    let folder = examples();
+    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    let kinds: Vec<&str> = commands.iter().map(|it| &*it.name).collect();
+    assert!(
+        kinds.is_sorted_by_key(|it| ["error", "warning", "notice"].iter().position(|k| k == it))
+    );
+    assert_eq!((kinds.last(), others), (Some(&"notice"), 0));
+    assert!(
+        commands
+            .iter()
+            .all(|it| !it.properties["title"].contains("drill"))
+    );
+    let summary = &commands.last().unwrap().data;
+    assert!(summary.contains("1 denied"), "{summary}");
+}
+
+#[test]
+fn more_than_github_shows_is_told_in_the_log() {
+    let folder = examples();
+    for number in 0..30 {
+        let chaos = failure(&format!("all-{number}"), "mode: all");
+        folder.add(&format!("chaos/all-{number}.yaml"), &chaos);
+    }
+    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    let errors = commands.iter().filter(|it| it.name == "error");
+    let files: BTreeSet<&String> = errors.map(|it| &it.properties["file"]).collect();
+    assert_eq!(files.len(), 10, "an object each");
+    let summary = &commands.last().unwrap().data;
+    assert!(
+        summary.contains(&format!("{others} more are in the log")),
+        "{summary}"
+    );
+    assert!(others > 50, "{others}");
+}
+
+/// The issues of a report, each with all that GitLab asks for.
+fn gitlab(ended: &Ended) -> Vec<Value> {
+    let issues = ended.json().as_array().unwrap().clone();
+    let mut prints = BTreeSet::new();
+    for issue in &issues {
+        for field in ["description", "check_name", "fingerprint", "severity"] {
+            assert!(
+                issue[field].as_str().is_some_and(|it| !it.is_empty()),
+                "{issue}"
+            );
+        }
+        let severities = ["info", "minor", "major", "critical", "blocker"];
+        assert!(
+            severities.contains(&issue["severity"].as_str().unwrap()),
+            "{issue}"
+        );
+        let path = issue["location"]["path"].as_str().unwrap();
+        assert!(!path.starts_with("./") && !path.starts_with('/'), "{issue}");
+        assert!(
+            issue["location"]["lines"]["begin"].as_u64().unwrap() > 0,
+            "{issue}"
+        );
+        assert!(
+            prints.insert(issue["fingerprint"].to_string()),
+            "twice: {issue}"
+        );
+    }
+    issues
+}
+
+#[test]
+fn gitlab_gets_all_that_counts() {
+    let folder = examples();
+    let issues = gitlab(&check(&folder, "gitlab", &[]));
+    let all = results(&sarif(&folder, &[]));
+    let counting = all.iter().filter(|it| it.4 == 0).count();
+    assert!(counting < all.len());
+    assert_eq!(issues.len(), counting);
+}
+
+#[test]
+fn a_comment_has_a_row_and_an_explanation_for_each_object() {
+    let comment = markdown(&check(&examples(), "markdown", &[]).out);
+    let (head, rows) = comment.rows.split_first().expect("a table");
+    assert_eq!(head.len(), 4);
+    let words: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
+    let expected = [
+        "unreadable",
+        "denied",
+        "allowed, with warnings",
+        "not judged",
+        "allowed",
+    ];
+    assert_eq!(words, expected);
+    // One for each row, and one for the policies.
+    assert_eq!(comment.blocks.len(), rows.len() + 1);
+    let lifted = "BudgetExceeded, MaxShareExceeded, MaxPodsExceeded (lifted by november)";
+    assert_eq!(rows[4][3], lifted);
+}
+
+#[test]
+fn a_comment_is_never_too_long_and_says_what_is_left_out() {
+    let folder = examples();
+    let mut many = String::new();
+    for number in 0..2_000 {
+        let _ = write!(
+            many,
+            "---\n{}",
+            failure(&format!("all-{number}"), "mode: all")
+        );
+    }
+    folder.add("chaos/many.yaml", &many);
+    let text = check(&folder, "markdown", &[]).out;
+    let length = text.chars().count();
+    assert!((50_000..=60_000).contains(&length), "{length}");
+    let comment = markdown(&text);
+    for left in [
+        "more rows would not fit here",
+        "more explanations would not fit here",
+    ] {
+        assert!(comment.text.contains(left), "{left}");
+    }
+    let count = |tag: &str| comment.tags.iter().filter(|it| *it == tag).count();
+    assert_eq!(count("details"), count("/details"));
+    assert!(comment.blocks.last().unwrap().starts_with("policies: "));
+}
+
+#[test]
+fn files_are_named_from_the_root_of_their_repository() {
+    let folder = examples();
+    folder.add(".git/HEAD", "ref: refs/heads/main\n");
+    folder.add("chaos/deeper/half.yaml", &half());
+    let from = |place: &str, file: &str| {
+        let mut command = crate::support::command::program(&["check", file, "--format", "gitlab"]);
+        let command = command.current_dir(folder.path().join(place));
+        let ended = Ended::from(command.output().unwrap());
+        gitlab(&ended)[0]["location"]["path"].clone()
+    };
+    assert_eq!(from("chaos", "broken.yaml"), "chaos/broken.yaml");
+    assert_eq!(from("chaos/deeper", "../broken.yaml"), "chaos/broken.yaml");
+    assert_eq!(from("shop", "./../chaos/broken.yaml"), "chaos/broken.yaml");
+    let whole = folder
+        .path()
+        .join("chaos/broken.yaml")
+        .display()
+        .to_string();
+    assert_eq!(from("shop", &whole), "chaos/broken.yaml");
+}
+
+/// Everything that ends, opens or means something in one of the forms.
+const NASTY: &str = "a\"b'c\nd %0A e%::error::f,g=<b> ]]> h|i `j` ```k \u{1b}[31m é☃\u{202e} @dba #1 \
+     [l](m) </code></details> ##[error]n {0} &amp; *o* \\";
+
+#[test]
+fn no_name_breaks_a_form() {
+    let seen = on_one_line(NASTY);
+    let file = "chaos/it's 50%, a:b|`é`\n<x>&.json";
+    let chaos = json!({
+        "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        "metadata": {"name": NASTY, "namespace": "payments"},
+        "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
+    });
+    let ledger = LEDGER.replace("name: ledger, namespace", "name: \"l|`<x>\", namespace");
+    let folder = Folder::with(&[
+        (file, &chaos.to_string()),
+        ("shop/ledger.yaml", &ledger),
+        ("policies/production.yaml", POLICY),
+    ]);
+    let object = format!("PodChaos payments/{seen}");
+    let run = sarif(&folder, &[]);
+    let place = &run["results"][0]["locations"][0];
+    assert_eq!(place["logicalLocations"][0]["fullyQualifiedName"], object);
+    let address = place["physicalLocation"]["artifactLocation"]["uri"].as_str();
+    let expected = "chaos/it%27s%2050%25%2C%20a%3Ab%7C%60%C3%A9%60%0A%3Cx%3E%26.json";
+    assert_eq!(address, Some(expected));
+    let report = junit(&check(&folder, "junit", &[]).out);
+    let case = report.all("testcase")[0];
+    assert_eq!(
+        (&*case.attributes["name"], &*case.attributes["classname"]),
+        (&*object, file)
+    );
+    assert!(report.all("failure")[0].text.contains(&seen));
+    let (commands, _) = annotations(&check(&folder, "github", &[]).out);
+    assert!(
+        commands[0].properties["title"].starts_with(&object),
+        "{commands:?}"
+    );
+    assert_eq!(commands[0].properties["file"], file);
+    let issue = &gitlab(&check(&folder, "gitlab", &[]))[0];
+    assert!(
+        issue["description"].as_str().unwrap().starts_with(&object),
+        "{issue}"
+    );
+    assert_eq!(issue["location"]["path"], file);
+    let comment = markdown(&check(&folder, "markdown", &[]).out);
+    assert_eq!(comment.rows.len(), 2, "{comment:#?}");
+    assert_eq!(comment.rows[1].len(), 4);
+    assert_eq!(comment.rows[1][1], object);
+    let shown = seen.replace("##[", "# #[");
+    assert!(comment.blocks[0].contains(&shown), "{comment:#?}");
+    assert!(comment.links.is_empty());
+    let tags = [
+        "!-- firebreak check --",
+        "code",
+        "/code",
+        "details",
+        "/details",
+        "summary",
+        "/summary",
+    ];
+    assert!(
+        comment.tags.iter().all(|it| tags.contains(&&**it)),
+        "{:?}",
+        comment.tags
+    );
+}
+
+#[test]
+fn a_name_is_no_order_to_a_pipeline_that_prints_what_is_for_machines() {
+    let name = "'a ##vso[task.setvariable variable=b]c ##[error]d'";
+    let folder = Folder::with(&[
+        ("chaos/half.yaml", &half().replace("kill-half", name)),
+        ("shop/ledger.yaml", LEDGER),
+        ("policies/production.yaml", POLICY),
+    ]);
+    for format in ["text", "json", "sarif", "gitlab", "junit", "markdown"] {
+        let ended = check(&folder, format, &[]);
+        assert_eq!(ended.code, Some(1), "{format}: {}", ended.told());
+        assert!(ended.out.contains("task.setvariable"), "{format}");
+        assert!(!ended.out.contains("##"), "{format}: {}", ended.out);
+    }
+}
+
+#[test]
+fn more_nasty_names_than_github_shows_are_no_commands_either() {
+    let chaos = (0..40).map(|number| {
+        json!({
+            "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+            "metadata": {"name": format!("{number}{NASTY}"), "namespace": "payments"},
+            "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
+        })
+    });
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": chaos.collect::<Vec<_>>()});
+    let folder = Folder::with(&[
+        ("chaos/list.json", &list.to_string()),
+        ("shop/ledger.yaml", LEDGER),
+        ("policies/production.yaml", POLICY),
+    ]);
+    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    assert_eq!((commands.len(), others), (11, 70));
+}
+
+#[test]
+fn no_form_tells_what_else_is_in_an_object() {
+    let folder = examples();
+    let secret =
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n";
+    folder.add("shop/secret.yaml", secret);
+    let env = "image: ledger, env: [{name: PASSWORD, value: hunter2}]";
+    folder.add("shop/ledger.yaml", &LEDGER.replace("image: ledger", env));
+    let notes = "annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}, name: ";
+    folder.add("shop/orders.yaml", &ORDERS.replace("name: ", notes));
+    folder.add("chaos/half.yaml", &half().replace("name: ", notes));
+    for (format, _) in FORMATS {
+        let ended = check(&folder, format, &[]);
+        assert!(
+            ended.out.contains("kill-half"),
+            "{format}: {}",
+            ended.told()
+        );
+        assert!(
+            !ended.told().contains("hunter2"),
+            "{format}: {}",
+            ended.told()
+        );
+    }
+}

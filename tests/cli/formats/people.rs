@@ -1,0 +1,72 @@
+//! Texts for people end up in the logs of pipelines too: what somebody has written into a manifest, into a test or into the
+//! name of a file hides nothing there, makes up no line, and is no command.
+
+use serde_json::json;
+
+use super::readers::command;
+use crate::support::command::Folder;
+use crate::support::shop::{LEDGER, POLICY};
+
+/// Ends its line, gives an order in both notations, and hides what follows.
+const NASTY: &str = "a\n::error::b\r ##[error]c \u{1b}[8md\u{1b}[2K \u{202e}e";
+
+/// The same as it is to be seen in a name.
+const SEEN: &str = "a\\u{a}::error::b\\u{d} # #[error]c \\u{1b}[8md\\u{1b}[2K \\u{202e}e";
+
+fn nasty() -> Folder {
+    let chaos = json!({
+        "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        "metadata": {"name": NASTY, "namespace": "payments"},
+        "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
+    });
+    // Policies with longer messages are refused.
+    let on_one_line = NASTY.replace(['\n', '\r'], " ");
+    let policy = json!({
+        "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "rules"},
+        "spec": {"rules": [{"name": "never", "expression": "false", "message": on_one_line}]},
+    });
+    let test = json!({"name": NASTY, "object": "chaos.json", "expect": {"decision": "Allow"}});
+    let tests = json!({"policies": ["new/rules.json"], "world": ["world"], "tests": [test]});
+    Folder::with(&[
+        ("chaos.json", &chaos.to_string()),
+        ("::error::f\n::error::g.json", &chaos.to_string()),
+        ("old/policy.yaml", POLICY),
+        ("new/rules.json", &policy.to_string()),
+        ("world/ledger.yaml", LEDGER),
+        ("tests.json", &tests.to_string()),
+        ("list.json", &json!([{"scenario": NASTY}]).to_string()),
+    ])
+}
+
+#[test]
+fn nothing_that_is_printed_for_people_hides_anything_or_gives_an_order() {
+    let folder = nasty();
+    let other = "::error::f\n::error::g.json";
+    let calls: [&[&str]; 6] = [
+        &["check", "chaos.json", other, "world", "--policy", "new"],
+        &["plan", "chaos.json", other, "--world", "world"],
+        &[
+            "review",
+            "--from",
+            "old",
+            "--to",
+            "new",
+            "chaos.json",
+            other,
+            "world",
+        ],
+        &["test", "tests.json"],
+        &["dr", "coverage", "list.json"],
+        &["check", "no\n::error::such.json"],
+    ];
+    for call in calls {
+        let ended = folder.run(call);
+        for line in ended.out.lines().chain(ended.err.lines()) {
+            assert_eq!(command(line), None, "{call:?}: {line}");
+            let hidden = |c: char| c.is_control() || c == '\u{202e}';
+            assert!(!line.contains(hidden), "{call:?}: {line:?}");
+        }
+        let named = call.contains(&"no\n::error::such.json") || ended.out.contains(SEEN);
+        assert!(named, "{call:?}: {}", ended.told());
+    }
+}

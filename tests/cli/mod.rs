@@ -1,0 +1,16 @@
+//! The command line.
+
+pub(crate) mod backups;
+pub(crate) mod commands;
+pub(crate) mod formats;
+pub(crate) mod inputs;
+pub(crate) mod live_cluster;
+pub(crate) mod manifest_files;
+pub(crate) mod pipelines;
+pub(crate) mod plugin;
+pub(crate) mod policy_review;
+pub(crate) mod policy_tests;
+pub(crate) mod pseudonyms;
+pub(crate) mod runs;
+pub(crate) mod schedule;
+pub(crate) mod vocabulary;

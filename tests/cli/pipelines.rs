@@ -1,0 +1,300 @@
+//! What pipelines run: every command in the action, the hooks, the examples and their page is one that the program
+//! understands, and what can be run here does what it says.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::process::{Command, Stdio};
+
+use firebreak::yaml;
+use regex::Regex;
+use serde_json::Value;
+
+use crate::inventory::facts::example_world;
+use crate::server::watch::fake::cluster_of;
+use crate::support::command::{Ended, Folder, program};
+use crate::support::shop::{POLICY, assert_ends, shop};
+use crate::support::source::{root, source};
+
+const FIREBREAK: &str = env!("CARGO_BIN_EXE_firebreak");
+
+fn documents(path: &str) -> Vec<Value> {
+    let documents = yaml::read(&source(path).text, yaml::LARGEST).into_iter();
+    documents.map(|document| document.unwrap().value).collect()
+}
+
+fn text(value: &Value) -> &str {
+    value
+        .as_str()
+        .unwrap_or_else(|| panic!("{value} is no text"))
+}
+
+fn texts(value: &Value) -> Vec<&str> {
+    value.as_array().unwrap().iter().map(text).collect()
+}
+
+/// Whether the program takes these arguments: it reads those before `--help` first.
+fn is_understood(arguments: &[&str]) -> bool {
+    let mut asked = program(&[arguments, &["--help"]].concat());
+    asked.output().unwrap().status.success()
+}
+
+/// The arguments of each command of ours in a text, up to where the shell goes on.
+fn commands(text: &str) -> Vec<Vec<&str>> {
+    let own = text.lines().filter_map(|line| {
+        let line = line.trim().trim_start_matches("- ");
+        line.trim_start_matches("kubectl ")
+            .strip_prefix("firebreak ")
+    });
+    let ends = |word: &&str| !["#", ">", "|", "||", "&&"].contains(word);
+    own.map(|line| line.split_whitespace().take_while(ends).collect())
+        .collect()
+}
+
+#[test]
+fn every_command_is_one_that_the_program_understands() {
+    assert!(!is_understood(&["check", "a.yaml", "--bogus"]));
+    assert!(!is_understood(&["check", "a.yaml", "--format", "xml"]));
+    let mut found = 0;
+    for path in ["docs/pipelines.md", "examples/ci/gitlab-ci.yml"] {
+        for command in commands(&source(path).text) {
+            assert!(is_understood(&command), "{path}: {command:?}");
+            found += 1;
+        }
+    }
+    assert!(found >= 6, "{found}");
+}
+
+/// The hook, as pre-commit would start it.
+#[test]
+fn the_hook_judges_the_whole_repository() {
+    let hooks = documents(".pre-commit-hooks.yaml").remove(0);
+    let known = [
+        "args",
+        "description",
+        "entry",
+        "id",
+        "language",
+        "name",
+        "pass_filenames",
+        "types_or",
+    ];
+    for hook in hooks.as_array().unwrap() {
+        let keys = hook.as_object().unwrap().keys();
+        assert_eq!(keys.collect::<Vec<_>>(), known);
+        assert_eq!(hook["language"], "rust");
+        let mut entry = text(&hook["entry"]).split(' ');
+        assert_eq!(entry.next(), Some("firebreak"));
+        let arguments: Vec<&str> = entry.chain(texts(&hook["args"])).collect();
+        assert_ends(&shop().run(&arguments), 1, &["kill-half is denied"]);
+    }
+    let page = source("docs/pipelines.md").text;
+    let (_, shown) = page.split_once("id: firebreak-check\n").expect("its use");
+    let arguments = shown.trim().lines().next().unwrap();
+    let arguments = arguments
+        .trim_start_matches("args: [")
+        .trim_end_matches(']');
+    let arguments: Vec<&str> = arguments.split(", ").collect();
+    assert!(
+        is_understood(&[&["check"], &arguments[..]].concat()),
+        "{arguments:?}"
+    );
+}
+
+/// A repository with an experiment that is denied and one that is not, the example cluster, the program in `bin`,
+/// and a `cargo` there that installs it without building.
+fn runner() -> Folder {
+    let denied = source("examples/pake/pod-kill-api-50.yaml").text;
+    let allowed = source("examples/allowed/api-pod-kill.yaml").text;
+    let cargo = format!(
+        "#!/usr/bin/env bash\n[ \"${{*:1:5}}\" = 'install --locked --path . --root' ] || exit 9\n\
+         mkdir -p \"$6/bin\" && ln -s '{FIREBREAK}' \"$6/bin/firebreak\"\n"
+    );
+    let folder = Folder::with(&[
+        ("chaos/half.yaml", &denied),
+        ("chaos/one.yaml", &allowed),
+        ("bin/cargo", &cargo),
+    ]);
+    let here = |name: &str| folder.path().join(name);
+    fs::set_permissions(here("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
+    symlink(FIREBREAK, here("bin/firebreak")).unwrap();
+    symlink(root().join("examples/world"), here("cluster")).unwrap();
+    folder
+}
+
+/// Runs a script as runners do.
+fn bash(folder: &Folder, script: &str, variables: &BTreeMap<String, String>) -> Ended {
+    let path = std::env::var("PATH").unwrap();
+    let path = format!("{}:{path}", folder.path().join("bin").display());
+    let mut command = Command::new("bash");
+    let arguments = ["--noprofile", "--norc", "-eo", "pipefail", "-c", script];
+    let command = command.args(arguments).envs(variables).env("PATH", path);
+    let command = command.current_dir(folder.path()).stdin(Stdio::null());
+    command.output().unwrap().into()
+}
+
+/// Runs the steps of the action until one fails.
+fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
+    let action = documents("action.yml").remove(0);
+    let given: BTreeMap<&str, &str> = inputs.iter().copied().collect();
+    let expression = Regex::new(r"\$\{\{ (\w+)\.(\w+) \}\}").unwrap();
+    let value = |found: &regex::Captures<'_>| match (&found[1], &found[2]) {
+        ("inputs", name) => {
+            let default = action["inputs"][name]
+                .get("default")
+                .and_then(Value::as_str);
+            let value = given.get(name).copied().or(default);
+            value
+                .unwrap_or_else(|| panic!("{name} is no input"))
+                .to_owned()
+        }
+        ("github", "action_repository") => "sre/firebreak".to_owned(),
+        ("github", "action_ref") => concat!("v", env!("CARGO_PKG_VERSION")).to_owned(),
+        other => panic!("{other:?} is not known"),
+    };
+    let mut ended = None;
+    for step in action["runs"]["steps"].as_array().unwrap() {
+        assert_eq!(step["shell"], "bash");
+        if step["if"] == "inputs.binary == ''" && given.contains_key("binary") {
+            continue;
+        }
+        let variables = step["env"].as_object().into_iter().flatten();
+        let mut variables: BTreeMap<String, String> = variables
+            .map(|(name, it)| {
+                (
+                    name.clone(),
+                    expression.replace_all(text(it), value).into_owned(),
+                )
+            })
+            .collect();
+        let temporary = folder.path().join("temporary").display().to_string();
+        variables.insert("RUNNER_TEMP".to_owned(), temporary);
+        let server = "https://github.com".to_owned();
+        variables.insert("GITHUB_SERVER_URL".to_owned(), server);
+        let step = bash(folder, text(&step["run"]), &variables);
+        let failed = step.code != Some(0);
+        ended = Some(step);
+        if failed {
+            break;
+        }
+    }
+    ended.expect("a step")
+}
+
+#[test]
+fn the_action_annotates_what_is_denied() {
+    let folder = runner();
+    let paths = ("paths", "chaos/half.yaml\nchaos/one.yaml\n");
+    let ended = act(
+        &folder,
+        &[paths, ("world", "cluster"), ("binary", FIREBREAK)],
+    );
+    let expected = ["::error file=chaos/half.yaml,line=", "2 read: 1 denied"];
+    assert_ends(&ended, 1, &expected);
+    assert!(
+        !folder.path().join("temporary").exists(),
+        "nothing is built"
+    );
+    let allowed = act(
+        &folder,
+        &[("paths", "chaos/one.yaml"), ("world", "cluster")],
+    );
+    assert_ends(&allowed, 0, &["1 read: 0 denied"]);
+    assert!(
+        folder
+            .path()
+            .join("temporary/firebreak/bin/firebreak")
+            .exists()
+    );
+}
+
+#[test]
+fn the_action_writes_a_report_for_the_next_step() {
+    let folder = runner();
+    folder.add("strict.yaml", &POLICY.replace("25", "1"));
+    let inputs = [
+        ("paths", "chaos/one.yaml"),
+        ("world", "cluster"),
+        ("policy", "strict.yaml\n"),
+        ("format", "sarif"),
+        ("output", "firebreak.sarif"),
+        ("binary", FIREBREAK),
+    ];
+    let ended = act(&folder, &inputs);
+    assert_eq!(ended.told(), "Some(1)\n");
+    let report = fs::read_to_string(folder.path().join("firebreak.sarif")).unwrap();
+    let version = env!("CARGO_PKG_VERSION");
+    let link = format!("/sre/firebreak/blob/v{version}/docs/checks.md#maxshareexceeded");
+    assert!(report.contains(&link), "{report}");
+}
+
+#[test]
+fn each_input_of_the_action_is_used_and_each_that_is_used_is_there() {
+    let written = source("action.yml").text;
+    let used = Regex::new(r"inputs\.(\w+)").unwrap();
+    let used: BTreeSet<String> = used
+        .captures_iter(&written)
+        .map(|it| it[1].to_owned())
+        .collect();
+    let action = documents("action.yml").remove(0);
+    let declared = action["inputs"].as_object().unwrap().keys().cloned();
+    assert_eq!(used, declared.collect());
+    let page = source("docs/pipelines.md").text;
+    let (_, shown) = page.split_once("    with:\n").expect("its use");
+    let shown = shown.lines().map_while(|it| it.strip_prefix("      "));
+    for line in shown {
+        let (name, _) = line.split_once(": ").expect("an input");
+        assert!(used.contains(name), "{name} is no input");
+    }
+}
+
+#[test]
+fn the_job_for_gitlab_writes_its_reports_and_fails_for_a_denial() {
+    let folder = runner();
+    let job = &documents("examples/ci/gitlab-ci.yml")[0]["chaos"];
+    let script = texts(&job["script"]).join("\n");
+    let ended = bash(&folder, &script, &BTreeMap::new());
+    assert_ends(&ended, 1, &["pod-kill-api-50 is denied"]);
+    let reports = job["artifacts"]["reports"].as_object().unwrap();
+    for (kind, file) in reports {
+        let report = fs::read_to_string(folder.path().join(text(file))).unwrap();
+        assert!(report.contains("pod-kill-api-50"), "{kind}: {report}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_hook_of_argo_cd_judges_what_it_is_given_on_the_cluster() {
+    let documents = documents("examples/ci/argo-cd-hook.yml");
+    for document in &documents {
+        let notes = &document["metadata"]["annotations"];
+        assert_eq!(notes["argocd.argoproj.io/hook"], "PreSync", "{document}");
+    }
+    let of_kind = |kind: &'static str| documents.iter().filter(move |it| it["kind"] == *kind);
+    let pod = &of_kind("Job").next().unwrap()["spec"]["template"]["spec"];
+    let container = &pod["containers"][0];
+    let folder = Folder::with(&[]);
+    for mount in container["volumeMounts"].as_array().unwrap() {
+        let mut volumes = pod["volumes"].as_array().unwrap().iter();
+        let volume = volumes
+            .find(|it| it["name"] == mount["name"])
+            .expect("a volume");
+        let mut maps = of_kind("ConfigMap");
+        let map = maps.find(|it| it["metadata"]["name"] == volume["configMap"]["name"]);
+        for (name, data) in map.expect("a ConfigMap")["data"].as_object().unwrap() {
+            folder.add(
+                &format!(".{}/{name}", text(&mount["mountPath"])),
+                text(data),
+            );
+        }
+    }
+    // The way to the cluster leads to one of the test.
+    let config = cluster_of(&example_world()).listen().await;
+    folder.add("access/kubeconfig", &config);
+    let arguments = texts(&container["args"]).into_iter();
+    let arguments: Vec<&str> = arguments.map(|it| it.trim_start_matches('/')).collect();
+    assert_ends(
+        &folder.run(&arguments),
+        0,
+        &["PodChaos chaos-testing/api-pod-kill is allowed"],
+    );
+}

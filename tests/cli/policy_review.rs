@@ -1,0 +1,440 @@
+//! `firebreak review` tells what another version of policies says of the same chaos objects, and never takes
+//! for unchanged what it could not read.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+
+use firebreak::object::Object;
+use serde_json::json;
+
+use crate::docs::report::documented;
+use crate::inventory::facts::example_world;
+use crate::server::watch::fake::cluster_of;
+use crate::support::command::{Ended, Folder, program};
+use crate::support::shop::{LEDGER, POLICY, assert_ends, half, one};
+use crate::support::source::root;
+
+const PAGE: &str = "docs/reviews.md";
+
+/// The policy with these limits.
+fn policy(limits: &str) -> String {
+    POLICY.replace("maxSharePercent: 25, respectBudgets: true", limits)
+}
+
+/// A folder with two versions, experiments and their world.
+fn versions(before: &str, after: &str) -> Folder {
+    Folder::with(&[
+        ("old/policy.yaml", before),
+        ("new/policy.yaml", after),
+        ("world/ledger.yaml", LEDGER),
+        ("chaos/half.yaml", &half()),
+        ("chaos/one.yaml", &one()),
+    ])
+}
+
+fn review(folder: &Folder, more: &[&str]) -> Ended {
+    let usual = ["review", "--from", "old", "--to", "new", "chaos", "world"];
+    folder.run(&[&usual[..], more].concat())
+}
+
+#[test]
+fn a_path_that_neither_version_has_is_refused() {
+    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
+    folder.add("new/more/values.yaml", "replicas: 3\n");
+    let below = |path| review(&folder, &["--policy", "policy.yaml", "--policy", path]);
+    let said = "--policy \"polices\" is neither in old nor in new";
+    assert_ends(&below("polices"), 2, &[said]);
+    assert_ends(&below("more"), 0, &["2 compared"]);
+}
+
+#[test]
+fn a_review_reads_like_this() {
+    let before = policy("maxSharePercent: 25, maxPods: 8");
+    let after = policy("maxPods: 0, minHealthy: 1, maxDuration: 2m");
+    let ended = review(&versions(&before, &after), &[]);
+    let expected = "\
+chaos/one.yaml:1: PodChaos payments/kill-one is newly denied
+  + MaxPodsExceeded  policy production, limit maxPods: 1 pods hit at once is over 0
+  + DurationExceeded  policy production, limit maxDuration: PodFailure for 5m is over 2m
+chaos/half.yaml:1: PodChaos payments/kill-half is denied for other reasons
+  - MaxShareExceeded  policy production, limit maxSharePercent: 60 is over 25: 6 of 10 pods of \
+StatefulSet payments/ledger
+  + MaxPodsExceeded  policy production, limit maxPods: 6 pods hit at once is over 0
+  + DurationExceeded  policy production, limit maxDuration: PodFailure for 5m is over 2m
+
+BlastRadiusPolicy production is changed
+  limit maxDuration is new: 2m
+  limit maxPods: 8 becomes 0
+  limit maxSharePercent is gone: 25
+  limit minHealthy is new: 1
+
+every object here keeps:
+  new/policy.yaml:4: limit minHealthy of policy production
+
+never alone in denying:
+  new/policy.yaml:4: limit maxDuration of policy production: 2 denied, each of them by limit \
+maxPods of policy production too
+  new/policy.yaml:4: limit maxPods of policy production: 2 denied, each of them by limit \
+maxDuration of policy production too
+
+not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
+old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 for other reasons, 0 as before, 2 not judged
+";
+    assert_eq!(ended.out, expected);
+    assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
+}
+
+#[test]
+fn the_exit_code_says_whether_what_was_asked_for_has_happened() {
+    let (strict, loose) = (policy("maxPods: 1"), policy("maxPods: 9"));
+    let cases = [
+        (&strict, &loose, "any", 1),
+        (&strict, &loose, "allowed", 1),
+        (&strict, &loose, "denied", 0),
+        (&strict, &loose, "never", 0),
+        (&loose, &strict, "denied", 1),
+        (&loose, &strict, "allowed", 0),
+        (&strict, &strict, "any", 0),
+    ];
+    for (before, after, on, code) in cases {
+        let ended = review(&versions(before, after), &["--fail-on", on]);
+        assert_ends(&ended, code, &["2 compared"]);
+    }
+}
+
+#[test]
+fn a_comment_on_a_pull_request_reads_like_this() {
+    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
+    let ended = review(&folder, &["--format", "markdown"]);
+    let expected = "\
+### Chaos policies: 0 newly denied, 1 newly allowed
+
+<code>old</code> to <code>new</code>: 2 compared: 0 newly denied, 1 newly allowed, 0 for other reasons, 1 as before, \
+2 not judged.
+
+| object | before | after | why |
+|---|---|---|---|
+| <code>PodChaos payments/kill-half</code> | Deny | Allow | no longer <code>MaxPodsExceeded</code>: 6 pods hit at once \
+is over 1 |
+
+<details><summary>What policies say differently: 1</summary>
+
+- BlastRadiusPolicy <code>production</code> is changed: <code>limit maxPods</code> was <code>1</code>, is <code>9</code>
+
+</details>
+
+<details><summary>Limits and rules that every object here keeps: 1</summary>
+
+- <code>limit maxPods</code> of policy <code>production</code> (<code>new/policy.yaml:4</code>)
+
+</details>
+
+";
+    assert_eq!(ended.out, expected);
+}
+
+/// Commits everything in a folder.
+fn commit(folder: &Folder) {
+    let calls: [&[&str]; 3] = [
+        &["init", "--quiet"],
+        &["add", "--all"],
+        &[
+            "-c",
+            "user.name=a",
+            "-c",
+            "user.email=a@b",
+            "commit",
+            "--quiet",
+            "--message",
+            "a",
+        ],
+    ];
+    for arguments in calls {
+        let output = folder.other("git").args(arguments).output().unwrap();
+        assert!(output.status.success(), "{}", Ended::from(output).told());
+    }
+}
+
+#[test]
+fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
+    let folder = Folder::with(&[
+        ("policies/policy.yaml", &policy("maxPods: 1")),
+        (
+            "chart/templates/a.yaml",
+            "{{ if .Values.x }}\na: [\n{{ end }}\n",
+        ),
+        ("chaos/half.yaml", &half()),
+        ("world.yaml", LEDGER),
+    ]);
+    commit(&folder);
+    folder.add("policies/policy.yaml", &policy("maxPods: 9"));
+    commit(&folder);
+    let run = |arguments: &[&str]| {
+        let usual = ["review", "chaos", "world.yaml", "--from", "HEAD~1"];
+        folder.run(&[&usual[..], arguments].concat())
+    };
+    let allowed = [
+        "payments/kill-half is newly allowed",
+        "limit maxPods: 1 becomes 9",
+    ];
+    assert_ends(&run(&["--to", "HEAD"]), 1, &allowed);
+    assert_ends(&run(&[]), 1, &allowed);
+    folder.add("policies/policy.yaml", &policy("maxPods: 1"));
+    assert_ends(
+        &run(&["--policy", "policies"]),
+        0,
+        &["HEAD~1 to .: 1 compared", "1 as before"],
+    );
+    fs::remove_file(folder.path().join("policies/policy.yaml")).unwrap();
+    // A cluster without a policy permits everything.
+    assert_ends(
+        &run(&[]),
+        1,
+        &["is newly allowed", "BlastRadiusPolicy production is gone"],
+    );
+    assert_ends(
+        &run(&["--to", "HEAD~7"]),
+        2,
+        &[
+            "\"HEAD~7\" is neither a file or folder nor a revision that git knows, expected one such as",
+        ],
+    );
+    assert_ends(
+        &run(&["--to", "chaos", "--policy", "no"]),
+        2,
+        &["no BlastRadiusPolicy in HEAD~1 or chaos"],
+    );
+}
+
+#[test]
+fn a_revision_has_the_policies_that_a_folder_with_the_same_files_has() {
+    let folder = Folder::with(&[
+        ("shared/policy.yaml", &policy("maxPods: 1")),
+        (".hidden/policy.yaml", &policy("maxPods: 1")),
+        ("teams/a/chaos/half.yaml", &half()),
+        ("teams/a/world.yaml", LEDGER),
+    ]);
+    let team = folder.path().join("teams/a");
+    symlink("../../shared", team.join("policies")).unwrap();
+    symlink("../teams", folder.path().join("shared/around")).unwrap();
+    symlink("nowhere", folder.path().join("shared/gone")).unwrap();
+    commit(&folder);
+    let usual = [
+        "review",
+        "chaos",
+        "world.yaml",
+        "--from",
+        "HEAD",
+        "--policy",
+    ];
+    for path in [
+        ".",
+        "policies",
+        "policies/",
+        "../../shared",
+        "../../.hidden",
+    ] {
+        let mut command = program(&[&usual[..], &[path]].concat());
+        let ended: Ended = command.current_dir(&team).output().unwrap().into();
+        assert_ends(&ended, 0, &["HEAD to .: 1 compared", "1 as before"]);
+    }
+}
+
+#[test]
+fn nothing_is_compared_with_what_cannot_be_read() {
+    let fine = policy("maxPods: 1");
+    let broken = [
+        (
+            policy("maxPods: many"),
+            "new/policy.yaml:4:17: BlastRadiusPolicy production: spec.limits.maxPods",
+        ),
+        (
+            format!("{fine}---\n{}", policy("maxPods: 2")),
+            "metadata.name: \"production\", a second time",
+        ),
+        (format!("{fine}  x: [\n"), "new/policy.yaml:"),
+    ];
+    for (text, expected) in broken {
+        for sides in [["old", "new"], ["new", "old"]] {
+            let folder = versions(&fine, &text);
+            let ended = folder.run(&["review", "--from", sides[0], "--to", sides[1], "chaos"]);
+            assert_ends(
+                &ended,
+                2,
+                &["policies of new cannot be read", expected, "--policy names"],
+            );
+            assert_eq!(ended.out, "");
+        }
+    }
+    let folder = versions(&fine, &fine);
+    folder.add("chaos/wrong.yaml", "kind: PodChaos\na: [\n");
+    assert_ends(
+        &review(&folder, &[]),
+        2,
+        &["chaos/wrong.yaml:", "2 as before", "1 unreadable"],
+    );
+    let alone = folder.run(&["review", "--from", "old", "--to", "new"]);
+    assert_ends(
+        &alone,
+        2,
+        &["nothing to hold policies against, expected PATHS, --world or --context"],
+    );
+}
+
+#[test]
+fn what_no_policy_could_allow_is_counted_and_not_passed_over() {
+    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
+    folder.add(
+        "chaos/half.yaml",
+        &half().replace("mode: fixed-percent", "mode: most"),
+    );
+    let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 for other reasons, 2 as before, \
+                    1 not understood, and denied by any policy";
+    assert_ends(&review(&folder, &[]), 0, &[expected]);
+}
+
+#[test]
+fn exemptions_that_are_of_no_use_are_named() {
+    let exemption = |name: &str, until: &str, kind: &str| {
+        format!(
+            "---\napiVersion: firebreak.dev/v1alpha1\nkind: Exemption\nmetadata: {{name: {name}}}\n\
+             spec: {{reason: a, approvedBy: b, policies: [production], permits: [MaxPodsExceeded], \
+             objects: {{kinds: [{kind}]}}, from: 2026-11-20T00:00:00Z, until: {until}}}\n"
+        )
+    };
+    let (late, over) = ("2026-11-30T00:00:00Z", "2026-11-21T00:00:00Z");
+    let used = exemption("used", late, "PodChaos");
+    let before = format!(
+        "{}{used}{}",
+        policy("maxPods: 1"),
+        exemption("idle", late, "IOChaos")
+    );
+    let after = format!("{before}{}", exemption("over", over, "PodChaos"));
+    let folder = versions(&before, &after);
+    let now = ["--now", "2026-11-24T12:00:00Z"];
+    let expected = [
+        "of no use:\n  new/policy.yaml:11: Exemption idle lifts nothing here\n",
+        "  new/policy.yaml:16: Exemption over has expired\n",
+        "Exemption over is new\n",
+    ];
+    assert_ends(&review(&folder, &now), 0, &expected);
+    folder.add(
+        "new/policy.yaml",
+        &after.replace("kinds: [PodChaos]", "kinds: [IOChaos]"),
+    );
+    let expected = [
+        "kill-half is newly denied",
+        "Exemption used lifts nothing here any more",
+    ];
+    assert_ends(&review(&folder, &now), 1, &expected);
+}
+
+/// A schedule and a run of it, and an experiment of its own that has left its records.
+fn schedule() -> Vec<Object> {
+    let selector = json!({"namespaces": ["databases"], "labelSelectors": {"cnpg.io/cluster": "pg-eu",
+        "cnpg.io/instanceRole": "replica"}});
+    let spec = json!({"action": "pod-kill", "mode": "one", "selector": selector});
+    let object = |kind: &str, name: &str, spec: &serde_json::Value| {
+        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind,
+            "metadata": {"name": name, "namespace": "chaos-testing"}, "spec": spec})
+    };
+    let schedule =
+        json!({"schedule": "0 12 * * 2", "type": "PodChaos", "historyLimit": 1, "podChaos": spec});
+    let mut run = object("PodChaos", "weekly-x7", &spec);
+    run["metadata"]["ownerReferences"] = json!([{"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
+        "name": "weekly", "controller": true, "uid": "1"}]);
+    let mut alone = object("PodChaos", "alone", &spec);
+    let record = json!({"id": "databases/pg-eu-2", "phase": "Injected", "selectorKey": "."});
+    alone["status"] = json!({"experiment": {"desiredPhase": "Run", "containerRecords": [record]}});
+    let all = [object("Schedule", "weekly", &schedule), run, alone];
+    all.into_iter()
+        .map(|value| Object::new(value).unwrap())
+        .collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cluster_is_asked_for_its_own_experiments_once_each_as_they_were_applied() {
+    let mut objects = example_world();
+    objects.extend(schedule());
+    let fake = cluster_of(&objects);
+    let config = fake.listen().await;
+    let folder = Folder::with(&[
+        ("kubeconfig", &config),
+        ("old.yaml", &policy("maxPods: 1")),
+        ("new.yaml", &policy("maxPods: 0")),
+    ]);
+    for object in &schedule() {
+        let name = format!("world/{}.json", object.reference().name);
+        folder.add(&name, &object.value().to_string());
+    }
+    let recorded = root().join("examples/world").display().to_string();
+    let usual = [
+        "review", "--from", "old.yaml", "--to", "new.yaml", "--format", "json",
+    ];
+    let run = |cluster: &[&str]| folder.run(&[&usual[..], cluster].concat()).json();
+    let live = run(&["--kubeconfig", "kubeconfig"]);
+    let names = |report: &serde_json::Value| {
+        let changes = report["changes"].as_array().unwrap().iter();
+        let names = changes.map(|it| it["object"]["name"].as_str().unwrap().to_owned());
+        let mut names: Vec<String> = names.collect();
+        names.sort();
+        names
+    };
+    assert_eq!(names(&live), ["alone", "weekly"], "{live:#}");
+    assert_eq!(live["summary"]["denied"], 2);
+    assert_eq!(
+        live["summary"]["notJudged"]["made by an object that is judged"]["PodChaos"],
+        1
+    );
+    let world = run(&["--world", &recorded, "--world", "world"]);
+    assert_eq!(names(&world), names(&live));
+    assert_eq!(world["summary"], live["summary"]);
+}
+
+#[test]
+fn every_field_of_its_report_is_documented_with_its_type() {
+    let exemption = "---\napiVersion: firebreak.dev/v1alpha1\nkind: Exemption\nmetadata: {name: a}\n\
+                     spec: {reason: a, approvedBy: b, policies: [production], permits: [MaxPodsExceeded], \
+                     objects: {kinds: [PodChaos]}, from: 2020-01-01T00:00:00Z, until: 2020-01-02T00:00:00Z}\n";
+    let after = policy("maxPods: 0, maxNodes: 3, maxDuration: 2m");
+    let folder = versions(&policy("maxPods: 1"), &format!("{after}{exemption}"));
+    folder.add("chaos/values.yaml", "replicas: 3\n");
+    folder.add("chaos/wrong.yaml", "a: [\n");
+    let report = review(&folder, &["--format", "json"]).json();
+    assert_eq!(report["version"], "firebreak.dev/report/v1");
+    let foreign = [
+        "changes[].before.violations[].",
+        "changes[].after.violations[].",
+        "policies[].clauses[].before.",
+        "policies[].clauses[].after.",
+    ];
+    documented((PAGE, "## `review --format json`"), &foreign, &[report]);
+}
+
+#[test]
+fn the_same_is_said_every_time_and_of_every_example() {
+    let arguments = [
+        "review",
+        "--from",
+        "policies/default.yaml",
+        "--to",
+        "policies/strict.yaml",
+        "examples",
+        "--world",
+        "examples/world",
+        "--now",
+        "2026-11-24T12:00:00Z",
+        "--format",
+        "json",
+    ];
+    let run = || Ended::from(program(&arguments).current_dir(root()).output().unwrap());
+    let (one, other) = (run(), run());
+    assert_eq!(one.out, other.out);
+    let report = one.json();
+    let summary = &report["summary"];
+    let count = |key: &str| summary[key].as_u64().unwrap();
+    let turned = ["denied", "allowed", "reasons", "same"].map(count);
+    assert_eq!(turned.iter().sum::<u64>(), count("compared"), "{summary}");
+    assert!(count("compared") > 90, "{summary}");
+    assert_ends(&one, 1, &[]);
+}

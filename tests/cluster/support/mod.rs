@@ -1,0 +1,13 @@
+//! Fixtures and fake controllers that the cluster tests share.
+
+pub(crate) mod charts;
+pub(crate) mod concurrent;
+pub(crate) mod guarded;
+pub(crate) mod installation;
+pub(crate) mod operators;
+pub(crate) mod pool;
+pub(crate) mod replay;
+pub(crate) mod run_history;
+pub(crate) mod runbook;
+pub(crate) mod runs;
+pub(crate) mod tools;

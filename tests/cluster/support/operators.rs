@@ -1,0 +1,269 @@
+//! Databases as their operators leave them, and stand-ins for those operators: they keep the pods up that are
+//! theirs, and tell in their own words how the database is.
+
+use std::time::Duration;
+
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::api::core::v1::Pod;
+use kube::Client;
+use kube::api::{Api, ListParams, PostParams};
+use serde_json::{Value, json};
+
+use crate::backup_dependencies::bare;
+use crate::harness::nodes::stateful_set;
+use crate::harness::{Bed, Beside, ask};
+use crate::support::guarded::PLACE;
+use crate::support::runs::Runs;
+
+/// How many members each of them has.
+const SIZE: usize = 3;
+
+/// How often an operator looks.
+const LOOK: Duration = Duration::from_millis(250);
+
+/// How long a member takes, once its pod is ready, until it has joined the others.
+const JOINS: SignedDuration = SignedDuration::from_secs(8);
+
+/// The databases of one operator.
+pub(crate) struct Operator {
+    pub(crate) kind: &'static str,
+    /// Its kind, as paths have it.
+    plural: &'static str,
+    /// What its pods are named after, beside the database.
+    suffix: &'static str,
+    /// The labels of its pods, `{}` for the name of the database.
+    labels: &'static [(&'static str, &'static str)],
+    /// The number of the first pod.
+    first: usize,
+    /// Whether there is no StatefulSet, so that the operator makes each pod itself.
+    alone: bool,
+    /// The label that tells the role of a pod, with the words for the primary and the others.
+    role: Option<(&'static str, &'static str, &'static str)>,
+    /// What it tells when so many members have joined.
+    status: fn(&Value, usize) -> Value,
+}
+
+/// Percona XtraDB Cluster, CloudNativePG and Oracle's InnoDB Cluster.
+pub(crate) const OPERATORS: [Operator; 3] = [
+    Operator {
+        kind: "PerconaXtraDBCluster",
+        plural: "perconaxtradbclusters",
+        suffix: "-pxc",
+        labels: &[
+            ("app.kubernetes.io/name", "percona-xtradb-cluster"),
+            ("app.kubernetes.io/instance", "{}"),
+            ("app.kubernetes.io/component", "pxc"),
+            (
+                "app.kubernetes.io/managed-by",
+                "percona-xtradb-cluster-operator",
+            ),
+            ("app.kubernetes.io/part-of", "percona-xtradb-cluster"),
+        ],
+        first: 0,
+        alone: false,
+        role: None,
+        status: |resource, ready| {
+            let state = if ready == SIZE {
+                "ready"
+            } else {
+                "initializing"
+            };
+            json!({"state": state, "observedGeneration": resource["metadata"]["generation"],
+                "size": SIZE, "ready": ready, "pxc": {"size": SIZE, "ready": ready, "status": state}})
+        },
+    },
+    Operator {
+        kind: "Cluster",
+        plural: "clusters",
+        suffix: "",
+        labels: &[
+            ("app.kubernetes.io/managed-by", "cloudnative-pg"),
+            ("cnpg.io/cluster", "{}"),
+            ("cnpg.io/podRole", "instance"),
+        ],
+        first: 1,
+        alone: true,
+        role: Some(("cnpg.io/instanceRole", "primary", "replica")),
+        status: |resource, ready| {
+            let primary = format!(
+                "{}-1",
+                resource["metadata"]["name"].as_str().unwrap_or_default()
+            );
+            let (phase, is) = if ready == SIZE {
+                ("Cluster in healthy state", "True")
+            } else {
+                ("Waiting for the instances to become active", "False")
+            };
+            json!({"phase": phase, "instances": SIZE, "readyInstances": ready,
+                "currentPrimary": primary, "targetPrimary": primary, "conditions": [{
+                    "type": "Ready", "status": is, "reason": "ClusterIsReady", "message": "",
+                    "lastTransitionTime": "2026-01-01T00:00:00Z"}]})
+        },
+    },
+    Operator {
+        kind: "InnoDBCluster",
+        plural: "innodbclusters",
+        suffix: "",
+        labels: &[
+            ("component", "mysqld"),
+            ("tier", "mysql"),
+            ("mysql.oracle.com/cluster", "{}"),
+            ("mysql.oracle.com/instance-type", "group-member"),
+        ],
+        first: 0,
+        alone: false,
+        role: Some(("mysql.oracle.com/cluster-role", "PRIMARY", "SECONDARY")),
+        status: |_, ready| {
+            let state = if ready == SIZE {
+                "ONLINE"
+            } else {
+                "ONLINE_PARTIAL"
+            };
+            json!({"cluster": {"status": state, "onlineInstances": ready}})
+        },
+    },
+];
+
+/// A database of Percona XtraDB that is told where its backups go, kept up until what is given back is dropped. Nobody makes
+/// them.
+pub(crate) fn with_storage(runs: &Runs<'_>, name: &str) -> Beside {
+    let [xtradb, ..] = &OPERATORS;
+    let operator = xtradb.runs(runs.bed(), name);
+    let path = format!("pxc.percona.com/v1/namespaces/{PLACE}/perconaxtradbclusters/{name}");
+    let store = json!({"type": "s3", "s3": {"bucket": "backups", "credentialsSecret": "backups"}});
+    let backup = json!({"image": "percona/percona-xtrabackup:8.4", "storages": {"store": store}});
+    runs.patch(&path, &json!({"spec": {"backup": backup}}));
+    operator
+}
+
+impl Operator {
+    /// Makes a database of this name, and keeps it up until what is given back is dropped.
+    pub(crate) fn runs(&'static self, bed: &Bed, name: &str) -> Beside {
+        let mut resource = bare(self.kind, name);
+        resource["metadata"]["namespace"] = json!(PLACE);
+        let made = bed.create(&resource, self.plural);
+        let made = made.unwrap_or_else(|why| panic!("{name}: {why}"));
+        if !self.alone {
+            let set = bed.create(&self.set(&made), "statefulsets");
+            set.unwrap_or_else(|why| panic!("{name}: {why}"));
+        }
+        let client = bed.admin_client();
+        let version = made["apiVersion"].as_str().expect("a version").to_owned();
+        let path = format!("/apis/{version}/namespaces/{PLACE}/{}/{name}", self.plural);
+        bed.beside(async move {
+            loop {
+                // What has changed meanwhile is looked at again.
+                drop(self.reconcile(&client, &path).await);
+                tokio::time::sleep(LOOK).await;
+            }
+        })
+    }
+
+    /// The pods of a database, as a selector of a path.
+    pub(crate) fn selector(&self, name: &str) -> String {
+        let labels = self.labels.iter();
+        let labels = labels.map(|(key, value)| format!("{key}={}", value.replace("{}", name)));
+        labels.collect::<Vec<_>>().join(",")
+    }
+
+    /// The pod that is the primary, where anything tells.
+    pub(crate) fn primary(&self, name: &str) -> Option<String> {
+        self.role.map(|_| self.pod(name, 0))
+    }
+
+    fn pod(&self, name: &str, at: usize) -> String {
+        format!("{name}{}-{}", self.suffix, self.first + at)
+    }
+
+    fn labels(&self, name: &str) -> Value {
+        let label =
+            |(key, value): &(&str, &str)| ((*key).to_owned(), json!(value.replace("{}", name)));
+        Value::Object(self.labels.iter().map(label).collect())
+    }
+
+    fn set(&self, resource: &Value) -> Value {
+        let name = resource["metadata"]["name"].as_str().expect("a name");
+        let mut set = stateful_set(PLACE, &format!("{name}{}", self.suffix), SIZE);
+        let labels = self.labels(name);
+        set["metadata"]["ownerReferences"] = json!([owner(resource)]);
+        set["spec"]["selector"]["matchLabels"] = labels.clone();
+        set["spec"]["template"]["metadata"]["labels"] = labels;
+        set
+    }
+
+    /// One look: pods that are missing are made, each is told its role, and the resource how many have joined.
+    async fn reconcile(&self, client: &Client, path: &str) -> Result<(), String> {
+        let resource = ask(client, ("GET", path), None).await?;
+        let name = resource["metadata"]["name"].as_str().unwrap_or_default();
+        let pods: Api<Pod> = Api::namespaced(client.clone(), PLACE);
+        let own = ListParams::default().labels(&self.selector(name));
+        let there = pods.list(&own).await.map_err(|it| it.to_string())?.items;
+        for at in 0..SIZE {
+            let pod = self.pod(name, at);
+            let found = there
+                .iter()
+                .find(|it| it.metadata.name.as_ref() == Some(&pod));
+            match found {
+                None if self.alone => {
+                    let made = self.instance(&resource, &pod);
+                    let made = serde_json::from_value(made).expect("a pod");
+                    let created = pods.create(&PostParams::default(), &made).await;
+                    created.map_err(|it| it.to_string())?;
+                }
+                None => {}
+                Some(found) => self.tell_role(client, (found, &pod), at == 0).await?,
+            }
+        }
+        let joined = there.iter().filter(|it| has_joined(it)).count();
+        let status = (self.status)(&resource, joined);
+        if resource["status"] == status {
+            return Ok(());
+        }
+        let path = format!("{path}/status");
+        let told = json!({"status": status});
+        ask(client, ("PATCH", &path), Some(&told)).await.map(drop)
+    }
+
+    async fn tell_role(
+        &self,
+        client: &Client,
+        (found, pod): (&Pod, &str),
+        leads: bool,
+    ) -> Result<(), String> {
+        let Some((key, primary, other)) = self.role else {
+            return Ok(());
+        };
+        let role = if leads { primary } else { other };
+        let labels = found.metadata.labels.as_ref();
+        if labels.is_some_and(|it| it.get(key).is_some_and(|it| it == role)) {
+            return Ok(());
+        }
+        let path = format!("/api/v1/namespaces/{PLACE}/pods/{pod}");
+        let told = json!({"metadata": {"labels": {key: role}}});
+        ask(client, ("PATCH", &path), Some(&told)).await.map(drop)
+    }
+
+    /// A pod that the operator makes itself.
+    fn instance(&self, resource: &Value, pod: &str) -> Value {
+        let name = resource["metadata"]["name"].as_str().unwrap_or_default();
+        json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": pod, "namespace": PLACE, "labels": self.labels(name),
+                "ownerReferences": [owner(resource)]},
+            "spec": {"terminationGracePeriodSeconds": 0,
+                "containers": [{"name": "postgres", "image": "cloudnative-pg/postgresql:17.6"}]}})
+    }
+}
+
+fn owner(resource: &Value) -> Value {
+    json!({"apiVersion": resource["apiVersion"], "kind": resource["kind"], "controller": true,
+        "name": resource["metadata"]["name"], "uid": resource["metadata"]["uid"]})
+}
+
+fn has_joined(pod: &Pod) -> bool {
+    let conditions = pod.status.iter().filter_map(|it| it.conditions.as_ref());
+    let mut ready = conditions.flatten().filter(|it| it.type_ == "Ready");
+    let since = ready.find(|it| it.status == "True");
+    let since = since.and_then(|it| it.last_transition_time.as_ref());
+    let leaving = pod.metadata.deletion_timestamp.is_some();
+    !leaving && since.is_some_and(|it| Timestamp::now().duration_since(it.0) >= JOINS)
+}

@@ -1,0 +1,197 @@
+//! The site that `make docs` builds of the pages: each page has its place in it, and what links name is there. Nothing is
+//! built here; the links of the built site are checked when it is.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+
+use crate::support::source::{Source, source, sources};
+
+/// A link: its text and the file it leads to, from the project's root, with what follows a `#`.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Link {
+    text: String,
+    file: String,
+    heading: String,
+}
+
+/// What people read, wherever it lies.
+pub(crate) fn pages() -> Vec<Source> {
+    let beside = [
+        "README.md",
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
+        "SECURITY.md",
+    ];
+    let mut pages: Vec<Source> = ["docs", "policies", "examples", "benches"]
+        .into_iter()
+        .flat_map(sources)
+        .collect();
+    pages.retain(|page| Path::new(&page.path).extension() == Some("md".as_ref()));
+    pages.retain(|page| page.path != SUMMARY);
+    pages.extend(beside.map(source));
+    pages
+}
+
+const SUMMARY: &str = "docs/SUMMARY.md";
+
+fn events(markdown: &str) -> Parser<'_> {
+    Parser::new_ext(markdown, Options::ENABLE_TABLES)
+}
+
+/// The links in `markdown` that stay in the project; `page` is where it stands.
+fn links(markdown: &str, page: &Source) -> Vec<Link> {
+    let (mut found, mut open) = (Vec::new(), None);
+    for event in events(markdown) {
+        if let Event::Start(Tag::Link { dest_url, .. }) = event {
+            let (file, heading) = dest_url.split_once('#').unwrap_or((&dest_url, ""));
+            let file = match file {
+                "" => page.path.clone(),
+                file => resolved(page.folder(), file),
+            };
+            open = (!dest_url.contains(':')).then(|| Link {
+                text: String::new(),
+                file,
+                heading: heading.to_owned(),
+            });
+        } else if event == Event::End(TagEnd::Link) {
+            found.extend(open.take());
+        } else if let (Some(link), Event::Text(part) | Event::Code(part)) = (&mut open, event) {
+            link.text.push_str(&part);
+        }
+    }
+    found
+}
+
+/// A path from the project's root, where `..` leads out of a folder.
+fn resolved(folder: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = folder.split_terminator('/').collect();
+    for part in path.split('/') {
+        if part == ".." {
+            parts.pop();
+        } else {
+            parts.push(part);
+        }
+    }
+    parts.join("/")
+}
+
+/// What a link has to say behind `#` for each heading: GitHub, GitLab and mdBook agree.
+fn headings(markdown: &str) -> BTreeSet<String> {
+    let (mut found, mut open) = (BTreeSet::new(), None);
+    let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    for event in events(markdown) {
+        if let Event::Start(Tag::Heading { .. }) = event {
+            open = Some(String::new());
+        } else if let Event::End(TagEnd::Heading(_)) = event {
+            let name = anchor(&open.take().unwrap_or_default());
+            let before = seen.entry(name.clone()).or_default();
+            found.insert(match *before {
+                0 => name,
+                before => format!("{name}-{before}"),
+            });
+            *before += 1;
+        } else if let (Some(text), Event::Text(part) | Event::Code(part)) = (&mut open, event) {
+            text.push_str(&part);
+        }
+    }
+    found
+}
+
+fn anchor(heading: &str) -> String {
+    let kept = heading
+        .chars()
+        .filter(|c| c.is_alphanumeric() || " -_".contains(*c));
+    kept.collect::<String>().to_lowercase().replace(' ', "-")
+}
+
+/// The parts of the summary with the pages directly in them; those below another page are left out.
+fn parts(summary: &Source) -> Vec<(String, Vec<Link>)> {
+    let parts = summary.text.split("\n# ").skip(1);
+    let parts = parts.filter_map(|part| part.split_once('\n'));
+    parts
+        .map(|(title, items)| {
+            let direct: Vec<&str> = items
+                .lines()
+                .filter(|line| line.starts_with("- "))
+                .collect();
+            (title.to_owned(), links(&direct.join("\n"), summary))
+        })
+        .collect()
+}
+
+/// With a capital in front, as a title is written.
+fn title(text: &str) -> String {
+    let mut letters = text.chars();
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
+}
+
+#[test]
+fn the_site_has_the_order_and_the_titles_of_the_readme() {
+    let readme = source("README.md");
+    let (_, table) = readme.text.split_once("\n## Read on\n").expect("a table");
+    let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
+    let rows: Vec<(String, Vec<Link>)> = rows
+        .map(|row| {
+            let mut cells = row.split('|').skip(1).map(str::trim);
+            let part = title(cells.next().expect("what it is for"));
+            let mut pages = links(cells.next().expect("pages"), &readme);
+            for page in &mut pages {
+                page.text = title(&page.text);
+            }
+            (part, pages)
+        })
+        .collect();
+    assert!(rows.len() > 5, "{rows:?}");
+    assert_eq!(
+        parts(&source(SUMMARY)),
+        rows,
+        "{SUMMARY} is wrong, or README.md"
+    );
+}
+
+#[test]
+fn every_page_is_in_the_site_once() {
+    let summary = source(SUMMARY);
+    let lines = links(&summary.text, &summary);
+    let mut named: BTreeSet<String> = BTreeSet::new();
+    let files = lines.into_iter().map(|line| line.file);
+    let twice: Vec<_> = files.filter(|file| !named.insert(file.clone())).collect();
+    let pages: BTreeSet<String> = pages().into_iter().map(|page| page.path).collect();
+    let missing: Vec<_> = pages.difference(&named).collect();
+    assert!(
+        twice.is_empty() && missing.is_empty(),
+        "{SUMMARY}: no line for {missing:?}, and two for {twice:?}"
+    );
+}
+
+#[test]
+fn every_link_to_a_heading_finds_it() {
+    let pages = pages();
+    let headings: BTreeMap<&str, BTreeSet<String>> = pages
+        .iter()
+        .map(|page| (page.path.as_str(), headings(&page.text)))
+        .collect();
+    let (mut checked, mut dead) = (0, Vec::new());
+    for page in &pages {
+        let links = links(&page.text, page);
+        for link in links.into_iter().filter(|link| !link.heading.is_empty()) {
+            checked += 1;
+            let there = headings.get(link.file.as_str());
+            if !there.is_some_and(|there| there.contains(&link.heading)) {
+                dead.push(format!("{}: {}#{}", page.path, link.file, link.heading));
+            }
+        }
+    }
+    assert!(checked > 50, "only {checked} links were found");
+    assert!(dead.is_empty(), "no such heading: {dead:#?}");
+}
+
+#[test]
+fn headings_are_named_as_links_name_them() {
+    let found = headings("# A `b-c/`: d, e\n\n## Same\n\n## Same\n\n```sh\n# none\n```\n");
+    let expected = ["a-b-c-d-e", "same", "same-1"].map(str::to_owned);
+    assert_eq!(found, BTreeSet::from(expected));
+}

@@ -1,0 +1,12 @@
+//! The inventory: cluster state, databases and live chaos.
+
+pub(crate) mod clusters;
+pub(crate) mod databases;
+pub(crate) mod databases_mysql;
+pub(crate) mod databases_postgres;
+pub(crate) mod facts;
+pub(crate) mod live_chaos;
+pub(crate) mod running_workloads;
+pub(crate) mod selection;
+pub(crate) mod unlistable;
+pub(crate) mod upstream_databases;

@@ -1,0 +1,122 @@
+//! Ordinary workloads under the default policies, through `firebreak check`: only evidence denies them.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::support::command::{Ended, Folder, program};
+use crate::support::source::{root, source, sources};
+
+const DATA: &str = "tests/data/ordinary";
+
+fn check(arguments: &[&str]) -> Ended {
+    let mut command = program(&[&["check", "--format=json"], arguments].concat());
+    command
+        .current_dir(root().join(DATA))
+        .output()
+        .unwrap()
+        .into()
+}
+
+/// Returns the name of each object with a violation of this enforcement, and the reason.
+fn violations(report: &Value, enforcement: &str) -> BTreeSet<(String, String)> {
+    let text = |it: &Value| it.as_str().unwrap().to_owned();
+    let mut found = BTreeSet::new();
+    for result in report["results"].as_array().unwrap() {
+        let all = result["violations"].as_array().unwrap().iter();
+        let all = all.filter(|it| it["enforcement"] == enforcement);
+        found.extend(all.map(|it| (text(&result["object"]["name"]), text(&it["reason"]))));
+    }
+    found
+}
+
+#[test]
+fn each_case_gets_its_verdict() {
+    let table = source(&format!("{DATA}/cases.tsv")).text;
+    let rows = table.lines().filter(|it| !it.starts_with('#'));
+    let mut listed = BTreeSet::new();
+    for row in rows {
+        let [file, world, reason] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{row}");
+        };
+        let ended = check(&[file, "--world", world, "--now=2026-12-26T06:00:00Z"]);
+        let denied = violations(&ended.json(), "Deny");
+        let is_right = match reason {
+            "-" => ended.code == Some(0) && denied.is_empty(),
+            reason => ended.code == Some(1) && denied.iter().any(|it| it.1 == reason),
+        };
+        assert!(is_right, "{row}: {}", ended.told());
+        listed.extend([file, world].map(|it| format!("{DATA}/{it}")));
+    }
+    for file in sources(DATA) {
+        let is_case = !file.path.contains("/corpus") && !file.path.ends_with("cases.tsv");
+        assert!(
+            !is_case || listed.contains(&file.path),
+            "{} has no row",
+            file.path
+        );
+    }
+}
+
+#[test]
+fn no_workload_of_the_corpus_is_denied() {
+    let ended = check(&["corpus", "--world=corpus-world.yaml"]);
+    assert_eq!(ended.code, Some(0), "{}", ended.told());
+    assert_eq!(violations(&ended.json(), "Deny"), BTreeSet::new());
+    let findings = violations(&ended.json(), "Audit");
+    assert!(findings.len() >= 10, "{findings:?}");
+    assert!(
+        findings.iter().all(|it| it.1 == "SuspectedChaos"),
+        "{findings:?}"
+    );
+}
+
+#[test]
+fn every_harmful_workload_is_denied_in_the_world_of_the_corpus() {
+    let ended = check(&["corpus-harmful.yaml", "--world=corpus-world.yaml"]);
+    let denied = violations(&ended.json(), "Deny").into_iter();
+    let denied: BTreeSet<String> = denied.map(|it| it.0).collect();
+    let text = source(&format!("{DATA}/corpus-harmful.yaml")).text;
+    assert_eq!(denied.len(), text.matches("\nkind: ").count(), "{denied:?}");
+}
+
+#[test]
+fn a_policy_can_opt_in_to_denying_suspicion() {
+    let policy = |level: &str| {
+        let policy = format!(
+            "{{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {{name: strict}},\n\
+             spec: {{suspectedChaos: {level}, limits: {{database: {{primary: Never}}}}}}}}\n"
+        );
+        let folder = Folder::with(&[("policy.yaml", &policy)]);
+        let policy = format!("--policy={}", folder.path().display());
+        let ended = check(&["corpus", "--world=corpus-world.yaml", &policy]);
+        (ended.code, violations(&ended.json(), level))
+    };
+    let (code, findings) = policy("Audit");
+    assert_eq!((code, findings.is_empty()), (Some(0), false));
+    assert_eq!(policy("Warn"), (Some(0), findings.clone()));
+    assert_eq!(policy("Deny"), (Some(1), findings));
+}
+
+#[test]
+fn the_audit_reports_existing_cron_jobs() {
+    let mut command = program(&[
+        "audit",
+        "--format=json",
+        "--world=corpus-world.yaml",
+        "--world=corpus/backups.yaml",
+    ]);
+    let ended = Ended::from(command.current_dir(root().join(DATA)).output().unwrap());
+    let names = violations(&ended.json(), "Audit")
+        .into_iter()
+        .map(|it| it.0);
+    let expected = [
+        "prune-backup-objects",
+        "prune-volume-snapshots",
+        "restore-test",
+    ];
+    assert_eq!(
+        (ended.code, names.collect::<Vec<_>>()),
+        (Some(0), expected.map(str::to_owned).to_vec())
+    );
+}

@@ -1,0 +1,259 @@
+//! What was written against the last release still works, and what it stored still opens. `released` covers the CRD
+//! schemas, and `release/semver` the Rust API.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use firebreak::calendar::parse_duration;
+use firebreak::ledger::Ledger;
+use firebreak::ledger::spec::BlastLedger;
+use firebreak::run::spec::{ExperimentRun, SanctionedExperiment};
+use firebreak::yaml;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use crate::manifests::install::documents;
+use crate::support::command::{Ended, program};
+use crate::support::source::{root, source, sources};
+
+const DATA: &str = "tests/data/released";
+
+fn run(arguments: &[&str]) -> Ended {
+    program(arguments)
+        .current_dir(root())
+        .output()
+        .unwrap()
+        .into()
+}
+
+/// Returns a record of the last release. `make released` replaces it with `now`.
+fn released(file: &str, now: impl FnOnce() -> String) -> String {
+    let path = format!("{DATA}/{file}");
+    if std::env::var_os("RELEASED").is_some() {
+        fs::write(root().join(&path), now()).unwrap();
+    }
+    source(&path).text
+}
+
+fn lines(names: &BTreeSet<String>) -> String {
+    names.iter().flat_map(|it| [it.as_str(), "\n"]).collect()
+}
+
+/// Adds `command… --flag` for each flag and alias in the help of a command and its subcommands.
+fn flags(command: &[&str], found: &mut BTreeSet<String>) {
+    let help = run(&[command, &["--help"]].concat()).out;
+    let (head, options) = help.split_once("\nOptions:\n").unwrap();
+    for line in options.lines().map(str::trim_start) {
+        let declared = match line.strip_prefix("[alias") {
+            Some(aliases) => aliases,
+            None if line.starts_with('-') && line.contains("--") => {
+                line.split("  ").next().unwrap()
+            }
+            None => continue,
+        };
+        let words = declared.split([' ', ',', ']', '[', '=']);
+        let words =
+            words.take_while(|it| it.is_empty() || it.starts_with('-') || it.ends_with(':'));
+        let words = words
+            .filter(|it| it.starts_with('-') && !["-h", "--help", "-V", "--version"].contains(it));
+        found.extend(words.map(|flag| [command, &[flag]].concat().join(" ")));
+    }
+    let listed = head.split_once("Commands:\n").map_or("", |it| it.1).lines();
+    let names = listed.filter_map(|it| it.strip_prefix("  ")?.split(' ').next());
+    for name in names.filter(|it| !["", "help"].contains(it)) {
+        flags(&[command, &[name]].concat(), found);
+    }
+}
+
+#[test]
+fn released_flags_are_accepted() {
+    let recorded = released("flags.txt", || {
+        let mut found = BTreeSet::new();
+        flags(&[], &mut found);
+        lines(&found)
+    });
+    assert!(recorded.lines().count() > 100);
+    // The last flag ends the command before it does anything.
+    let is_accepted = |line: &str| {
+        let error = run(&line.split(' ').chain(["--end"]).collect::<Vec<_>>()).err;
+        let flag = line.rsplit(' ').next().unwrap();
+        !error.contains(&format!("unexpected argument '{flag}'"))
+            && !error.contains("unrecognized subcommand")
+    };
+    assert!(!is_accepted("check --never") && !is_accepted("never --world"));
+    let rejected: Vec<&str> = recorded.lines().filter(|it| !is_accepted(it)).collect();
+    assert_eq!(rejected, [""; 0]);
+}
+
+/// Adds the path of each value below `value`, with the value.
+fn leaves(path: &str, value: &Value, found: &mut BTreeSet<String>) {
+    let fields = value.as_object().into_iter().flatten();
+    let fields = fields.map(|(key, it)| (format!("{path}.{key}"), it));
+    let items = value.as_array().into_iter().flatten().enumerate();
+    let items = items.map(|(index, it)| (format!("{path}[{index}]"), it));
+    let children: Vec<_> = fields.chain(items).collect();
+    if children.is_empty() {
+        // `120s` and `2m` are the same value, and so are `4` and `4.0`.
+        let duration = value.as_str().and_then(|it| parse_duration(it).ok());
+        let normal = duration.map(|it| format!("{it:?}"));
+        let normal = normal.or_else(|| value.as_f64().map(|it| it.to_string()));
+        let value = normal.unwrap_or_else(|| value.to_string());
+        found.insert(format!("{path}={value}"));
+    }
+    for (path, child) in children {
+        leaves(&path, child, found);
+    }
+}
+
+/// Returns the values of `old` that `new` lacks.
+fn lost(old: &Value, new: &Value) -> Vec<String> {
+    let [mut before, mut after] = [BTreeSet::new(), BTreeSet::new()];
+    leaves("", old, &mut before);
+    leaves("", new, &mut after);
+    before.difference(&after).cloned().collect()
+}
+
+fn parse(text: &str) -> Value {
+    yaml::read(text, yaml::LARGEST).remove(0).unwrap().value
+}
+
+#[test]
+fn released_settings_keep_their_keys_and_defaults() {
+    let defaults = || run(&["serve", "--print-config"]).out;
+    let recorded = parse(&released("settings.yaml", defaults));
+    assert_eq!(lost(&recorded, &parse(&defaults())), [""; 0]);
+    let loaded = run(&[
+        "serve",
+        "--print-config",
+        &format!("--config={DATA}/settings.yaml"),
+    ]);
+    assert_eq!(loaded.code, Some(0), "{}", loaded.told());
+}
+
+/// Returns the names that users' tools depend on. The tables in `docs/` are generated, or tested against real output.
+fn names() -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    for page in sources("docs").iter().filter(|it| it.folder() == "docs/") {
+        let mut heading = "";
+        for line in page.text.lines() {
+            heading = line.strip_prefix("## ").unwrap_or(heading);
+            let cells: Vec<&str> = line
+                .split(" | ")
+                .map(|it| it.trim_matches(['|', ' ', '`']))
+                .collect();
+            match cells[..] {
+                [_] if line.starts_with("## ") && page.path == "docs/checks.md" => {
+                    found.insert(format!("reason {heading}"));
+                }
+                _ if !line.starts_with("| `") => {}
+                [key, kind, ..] if heading.ends_with("--format json`") => {
+                    found.insert(format!("report {heading} {key}: {kind}"));
+                }
+                [name, kind, labels, ..]
+                    if page.path == "docs/metrics.md" && name.starts_with("firebreak_") =>
+                {
+                    found.insert(format!("metric {name}: {kind}"));
+                    let labels = labels.split("`, `").filter(|it| !it.is_empty());
+                    found.extend(labels.map(|label| format!("metric {name} label {label}")));
+                }
+                [_, _, variable, ..] if variable.starts_with("FIREBREAK_") => {
+                    found.insert(format!("variable {variable}"));
+                }
+                _ => {}
+            }
+        }
+    }
+    let alerts = source("manifests/monitoring/rules.yaml").text;
+    let alerts = alerts.lines().filter_map(|it| it.split_once("- alert: "));
+    found.extend(alerts.map(|it| format!("alert {}", it.1)));
+    for object in documents("manifests/install.yaml") {
+        let webhooks = object["webhooks"].as_array().into_iter().flatten();
+        found.extend(webhooks.map(|it| format!("webhook {}", it["name"])));
+    }
+    let schema = serde_json::from_str(&source("manifests/chart/values.schema.json").text);
+    chart_values("chart ", &schema.unwrap(), &mut found);
+    found
+}
+
+fn chart_values(path: &str, schema: &Value, found: &mut BTreeSet<String>) {
+    let allowed = schema["enum"].as_array().into_iter().flatten();
+    found.extend(allowed.map(|value| format!("{path}={value}")));
+    for (key, property) in schema["properties"].as_object().into_iter().flatten() {
+        let path = format!("{path}.{key}");
+        chart_values(&path, property, found);
+        found.insert(path);
+    }
+}
+
+#[test]
+fn released_report_keys_reasons_metrics_and_chart_values_remain() {
+    let now = names();
+    let recorded = released("names.txt", || lines(&now));
+    for kind in [
+        "alert", "chart", "metric", "reason", "report", "variable", "webhook",
+    ] {
+        assert!(recorded.lines().any(|it| it.starts_with(kind)), "{kind}");
+    }
+    let gone: Vec<&str> = recorded.lines().filter(|it| !now.contains(*it)).collect();
+    assert_eq!(gone, [""; 0]);
+}
+
+/// Opens an object that the release stored, and asserts that writing it back loses nothing.
+fn stored<T: DeserializeOwned + Serialize>(file: &str) -> T {
+    let old: Value = serde_json::from_str(&source(&format!("{DATA}/stored/{file}")).text).unwrap();
+    let object: T = serde_json::from_value(old.clone()).unwrap();
+    assert_eq!(
+        lost(&old, &serde_json::to_value(&object).unwrap()),
+        [""; 0],
+        "{file}"
+    );
+    object
+}
+
+#[test]
+fn stored_runs_and_ledgers_open_whole() {
+    stored::<SanctionedExperiment>("experiment.json");
+    stored::<ExperimentRun>("closed-run.json");
+    let open: ExperimentRun = stored("open-run.json");
+    assert!(
+        open.status
+            .is_some_and(|it| it.outcome.is_none() && it.pinned.is_some())
+    );
+    let ledger: BlastLedger = stored("ledger.json");
+    assert!(!ledger.spec.reservations.is_empty());
+    assert_eq!(
+        Ledger::read(ledger.spec.clone()).unwrap().write(),
+        ledger.spec
+    );
+}
+
+#[test]
+fn stored_snapshot_and_recordings_give_the_same_verdicts() {
+    let replayed = run(&["replay", &format!("{DATA}/stored/recordings")]);
+    assert_eq!(replayed.code, Some(0), "{}", replayed.told());
+    let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{DATA}/stored/{it}"));
+    let checked = run(&[
+        "check",
+        &chaos,
+        "--world",
+        &world,
+        "--format=json",
+        "--now=2026-12-26T12:00:00Z",
+    ]);
+    let verdicts = |report: &Value| {
+        let results = report["results"].as_array().unwrap().iter();
+        let reasons = |it: &Value| {
+            let violations = it["violations"].as_array().unwrap().iter();
+            (
+                it["decision"].clone(),
+                violations
+                    .map(|it| it["reason"].clone())
+                    .collect::<Vec<_>>(),
+            )
+        };
+        results.map(reasons).collect::<Vec<_>>()
+    };
+    let recorded = serde_json::from_str(&source(&format!("{DATA}/stored/report.json")).text);
+    assert_eq!(verdicts(&checked.json()), verdicts(&recorded.unwrap()));
+}

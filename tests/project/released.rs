@@ -1,0 +1,276 @@
+//! What the last release installed, and that objects of its kinds are still accepted: no field is gone, none takes less,
+//! and none is newly required, but for what `BREAKING` gives a reason for.
+//! `make released` records what is installed now; it is a step of a release.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use crate::manifests::install::documents;
+use crate::manifests::webhook_config::word;
+use crate::support::source::root;
+
+const RECORD: &str = "tests/data/released/install.yaml";
+
+/// What does break somebody since the last release, and why it has to. Emptied when the next one is recorded.
+const BREAKING: &[(&str, &str)] = &[];
+
+/// Whether all that a keyword of a schema accepted is accepted by what it says now. Null is a keyword that is not there.
+type Keeps = fn(&Value, &Value) -> bool;
+
+const KEYWORDS: &[(&str, Keeps)] = &[
+    ("type", same),
+    // What is left out would mean something else.
+    ("default", same),
+    ("x-kubernetes-int-or-string", same),
+    ("x-kubernetes-list-type", same),
+    ("x-kubernetes-list-map-keys", same),
+    ("x-kubernetes-preserve-unknown-fields", same_or_newly_there),
+    ("format", same_or_gone),
+    ("pattern", same_or_gone),
+    ("maximum", not_less),
+    ("maxLength", not_less),
+    ("maxItems", not_less),
+    ("maxProperties", not_less),
+    ("minimum", not_more),
+    ("minLength", not_more),
+    ("minItems", not_more),
+    ("minProperties", not_more),
+    ("enum", none_gone),
+    ("required", none_new),
+    ("x-kubernetes-validations", none_new),
+];
+
+/// Keywords that accept everything, or lead to other schemas.
+const OTHERS: [&str; 5] = [
+    "description",
+    "title",
+    "properties",
+    "items",
+    "additionalProperties",
+];
+
+fn same(old: &Value, new: &Value) -> bool {
+    old == new
+}
+
+fn same_or_newly_there(old: &Value, new: &Value) -> bool {
+    old.is_null() || old == new
+}
+
+fn same_or_gone(old: &Value, new: &Value) -> bool {
+    new.is_null() || old == new
+}
+
+fn not_less(old: &Value, new: &Value) -> bool {
+    new.is_null() || old.as_f64().is_some_and(|old| new.as_f64() >= Some(old))
+}
+
+fn not_more(old: &Value, new: &Value) -> bool {
+    new.is_null() || old.as_f64().is_some_and(|old| new.as_f64() <= Some(old))
+}
+
+fn none_gone(old: &Value, new: &Value) -> bool {
+    new.is_null() || !old.is_null() && are_among(old, new)
+}
+
+fn none_new(old: &Value, new: &Value) -> bool {
+    are_among(new, old)
+}
+
+/// Whether each item of a list is in another. Of a rule only what it says counts, not its message.
+fn are_among(some: &Value, all: &Value) -> bool {
+    let items = |list: &Value| {
+        let items = list.as_array().into_iter().flatten();
+        let items = items.map(|it| it.get("rule").unwrap_or(it).clone());
+        items.collect::<Vec<Value>>()
+    };
+    let all = items(all);
+    items(some).iter().all(|it| all.contains(it))
+}
+
+/// Adds each way in which a schema takes less than it did, by its path.
+fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
+    let kept = KEYWORDS
+        .iter()
+        .filter(|(keyword, keeps)| !keeps(&old[keyword], &new[keyword]));
+    found.extend(kept.map(|(keyword, _)| format!("{path} {keyword}")));
+    for (name, property) in old["properties"].as_object().into_iter().flatten() {
+        let path = format!("{path}.{name}");
+        match new["properties"].get(name) {
+            Some(new) => compare(&path, property, new, found),
+            None => found.push(format!("{path} is gone")),
+        }
+    }
+    for inner in ["items", "additionalProperties"] {
+        if old[inner].is_object() {
+            compare(&format!("{path}[]"), &old[inner], &new[inner], found);
+        }
+    }
+}
+
+/// The same of everything that is installed.
+fn broken(old: &[Value], new: &[Value]) -> Vec<String> {
+    let mut found = Vec::new();
+    for object in old {
+        let name = format!(
+            "{} {}",
+            word(&object["kind"]),
+            word(&object["metadata"]["name"])
+        );
+        let is_same = |it: &&Value| {
+            it["kind"] == object["kind"] && it["metadata"]["name"] == object["metadata"]["name"]
+        };
+        let Some(now) = new.iter().find(is_same) else {
+            // `kubectl apply` of the new files leaves it where it is.
+            found.push(format!("{name} is gone"));
+            continue;
+        };
+        if object["kind"] == "CustomResourceDefinition" {
+            compare_definitions(&object["spec"], &now["spec"], &mut found);
+        }
+    }
+    found
+}
+
+fn compare_definitions(old: &Value, new: &Value, found: &mut Vec<String>) {
+    let kind = word(&old["names"]["kind"]);
+    for fixed in ["/scope", "/names/kind", "/names/plural"] {
+        if old.pointer(fixed) != new.pointer(fixed) {
+            found.push(format!("{kind} {fixed}"));
+        }
+    }
+    let versions = |it: &Value| it["versions"].as_array().expect("versions").clone();
+    let now = versions(new);
+    for version in versions(old).iter().filter(|it| it["served"] == true) {
+        let name = word(&version["name"]);
+        let same = now
+            .iter()
+            .find(|it| it["name"] == name && it["served"] == true);
+        let schema = |it: &Value| it["schema"]["openAPIV3Schema"].clone();
+        match same {
+            Some(now) => compare(kind, &schema(version), &schema(now), found),
+            None => found.push(format!("{kind} {name} is gone")),
+        }
+    }
+}
+
+/// A schema, or what holds one, without what is for people. A property may be called like a keyword.
+fn without_descriptions(value: &mut Value) {
+    if let Some(fields) = value.as_object_mut() {
+        fields.retain(|key, value| key != "description" || !value.is_string());
+    }
+    for (key, value) in value.as_object_mut().into_iter().flatten() {
+        if key == "properties" {
+            let properties = value.as_object_mut().into_iter().flatten();
+            properties.for_each(|(_, property)| without_descriptions(property));
+        } else {
+            without_descriptions(value);
+        }
+    }
+    let items = value.as_array_mut().into_iter().flatten();
+    items.for_each(without_descriptions);
+}
+
+/// What is installed, an object a line.
+fn record(mut objects: Vec<Value>) -> String {
+    objects.iter_mut().for_each(without_descriptions);
+    let lines = objects.iter().map(|object| format!("---\n{object}\n"));
+    let version = env!("CARGO_PKG_VERSION");
+    format!("# What {version} installs, without descriptions. Recorded by `make released`.\n")
+        + &lines.collect::<String>()
+}
+
+#[test]
+fn what_the_last_release_accepted_is_accepted() {
+    let now = documents("manifests/install.yaml");
+    if std::env::var_os("RELEASED").is_some() {
+        fs::write(root().join(RECORD), record(now.clone())).unwrap();
+    }
+    let found = broken(&documents(RECORD), &now);
+    let listed: Vec<&str> = BREAKING.iter().map(|(what, _)| *what).collect();
+    assert_eq!(
+        found, listed,
+        "left: what is not accepted any more, or stays behind. It breaks those who upgrade: put it back, or give \
+         BREAKING a reason and CHANGELOG.md a line that begins with **breaking**"
+    );
+}
+
+/// Each row is a change of this schema, and what is said of it.
+#[test]
+fn whatever_takes_less_is_found_and_what_takes_more_is_not() {
+    let old = json!({"type": "object", "required": ["a"], "properties": {
+        "a": {"type": "string", "enum": ["X", "Y"], "maxLength": 5},
+        "b": {"type": "array", "minItems": 1, "items": {"type": "integer", "default": 1}},
+        "description": {"type": "string", "pattern": "x"},
+    }});
+    let rows = [
+        ("/properties/a/enum", json!(["X"]), vec!["K.a enum"]),
+        ("/properties/a/enum", json!(["Y", "X", "Z"]), vec![]),
+        ("/properties/a/maxLength", json!(4), vec!["K.a maxLength"]),
+        ("/properties/a/maxLength", json!(6), vec![]),
+        ("/properties/b/minItems", json!(2), vec!["K.b minItems"]),
+        ("/properties/b/minItems", json!(null), vec![]),
+        (
+            "/properties/b/items/type",
+            json!("string"),
+            vec!["K.b[] type"],
+        ),
+        (
+            "/properties/b/items/default",
+            json!(2),
+            vec!["K.b[] default"],
+        ),
+        (
+            "/properties/description/pattern",
+            json!("y"),
+            vec!["K.description pattern"],
+        ),
+        ("/required", json!(["a", "b"]), vec!["K required"]),
+        ("/required", json!([]), vec![]),
+        (
+            "/properties",
+            json!({"a": old["properties"]["a"], "b": old["properties"]["b"]}),
+            vec!["K.description is gone"],
+        ),
+    ];
+    for (at, value, expected) in rows {
+        let mut new = old.clone();
+        *new.pointer_mut(at).expect("a keyword") = value.clone();
+        let mut found = Vec::new();
+        compare("K", &old, &new, &mut found);
+        assert_eq!(found, expected, "{at}: {value}");
+    }
+}
+
+/// A keyword that nobody compares would let anything through.
+#[test]
+fn every_keyword_of_our_definitions_is_compared() {
+    fn look(schema: &Value) {
+        for (keyword, value) in schema.as_object().into_iter().flatten() {
+            let known = KEYWORDS.iter().any(|(known, _)| known == keyword);
+            assert!(
+                known || OTHERS.contains(&keyword.as_str()),
+                "{keyword} is not compared"
+            );
+            match keyword.as_str() {
+                "properties" => value
+                    .as_object()
+                    .into_iter()
+                    .flatten()
+                    .for_each(|(_, it)| look(it)),
+                "items" | "additionalProperties" => look(value),
+                _ => {}
+            }
+        }
+    }
+    let mut definitions = documents("manifests/install.yaml");
+    definitions.retain(|it| it["kind"] == "CustomResourceDefinition");
+    assert!(definitions.len() > 6);
+    for definition in &definitions {
+        let versions = definition["spec"]["versions"].as_array();
+        for version in versions.expect("versions") {
+            look(&version["schema"]["openAPIV3Schema"]);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! Chaos objects that nobody would write, made up from the definitions of the tools themselves. Each gets a verdict, and
+//! what that says it may hit is never less than what a slow and literal reading of its selection finds.
+//!
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` say how many and which; a failure names the seed of its object.
+
+mod literal;
+mod made;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use fastrand::Rng;
+use firebreak::cli::examples::now;
+use firebreak::inventory::{Inventory, Origin, PodId};
+use firebreak::judge::{Decision, Verdict, judge};
+use firebreak::object::Object;
+use firebreak::request::{Request, User};
+use serde_json::{Value, json};
+
+use crate::blast::worst_case::{cases, seeds};
+use crate::inventory::facts::policies;
+use crate::support::source::root;
+use literal::{Pod, SSD, drawn};
+use made::Kind;
+
+/// Where the tools define their kinds.
+const DEFINED: [&str; 2] = [
+    "../shared/upstream/chaos-mesh/crds",
+    "../shared/upstream/litmus/crds",
+];
+/// How the names of those end that do something.
+const ACTING: [&str; 5] = ["Chaos", "Schedule", "Workflow", "WorkflowNode", "Engine"];
+
+/// No verdict of the program that is released takes longer.
+const LONGEST: Duration = Duration::from_millis(10);
+
+const fn pod(
+    (namespace, name): (&'static str, &'static str),
+    labels: [(&'static str, &'static str); 2],
+    node: &'static str,
+) -> Pod {
+    Pod {
+        namespace,
+        name,
+        labels,
+        node,
+        phase: "Running",
+    }
+}
+
+/// A database, what speaks to it, and its last backup, which has finished.
+const PODS: [Pod; 6] = [
+    pod(
+        ("db", "pg-0"),
+        [("app", "pg"), ("role", "primary")],
+        "node-0",
+    ),
+    pod(
+        ("db", "pg-1"),
+        [("app", "pg"), ("role", "replica")],
+        "node-1",
+    ),
+    pod(
+        ("db", "pg-2"),
+        [("app", "pg"), ("role", "replica")],
+        "node-2",
+    ),
+    pod(
+        ("web", "api-0"),
+        [("app", "api"), ("tier", "web")],
+        "node-0",
+    ),
+    pod(
+        ("web", "api-1"),
+        [("app", "api"), ("tier", "web")],
+        "node-1",
+    ),
+    Pod {
+        phase: "Succeeded",
+        ..pod(
+            ("db", "job-0"),
+            [("app", "job"), ("tier", "batch")],
+            "node-1",
+        )
+    },
+];
+
+fn world() -> Inventory {
+    let nodes = ["node-0", "node-1", "node-2"].map(|name| {
+        let disk = if name == SSD { "ssd" } else { "hdd" };
+        json!({"apiVersion": "v1", "kind": "Node",
+            "metadata": {"name": name, "labels": {"disk": disk}}})
+    });
+    let places = ["db", "web"]
+        .map(|name| json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}));
+    let set = |namespace: &str, name: &str, replicas: usize| {
+        json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+            "metadata": {"name": name, "namespace": namespace},
+            "spec": {"replicas": replicas, "selector": {"matchLabels": {"app": name}}}})
+    };
+    let pods = PODS.iter().map(|pod| {
+        let owner = pod.name.split('-').next();
+        let owners = json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": owner, "controller": true}]);
+        let labels: serde_json::Map<String, Value> =
+            pod.labels.iter().map(|(key, value)| ((*key).to_owned(), json!(value))).collect();
+        json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": pod.name, "namespace": pod.namespace, "labels": labels, "ownerReferences": owners},
+            "spec": {"nodeName": pod.node, "containers": [{"name": "main", "image": "x"}]},
+            "status": {"phase": pod.phase, "conditions": [{"type": "Ready", "status": "True"}]}})
+    });
+    let sets = [set("db", "pg", 3), set("web", "api", 2)];
+    let all = nodes.into_iter().chain(places).chain(sets).chain(pods);
+    let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
+    Inventory::from_objects(&objects, Origin::Recorded)
+}
+
+/// The kinds that do something; none where their definitions are not at hand.
+#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+fn kinds() -> Vec<Kind> {
+    let mut kinds = Vec::new();
+    for folder in DEFINED {
+        let Ok(files) = root().join(folder).read_dir() else {
+            println!("skipped: ../shared/upstream is not here");
+            return Vec::new();
+        };
+        let mut files: Vec<_> = files.map(|it| it.unwrap().path()).collect();
+        files.retain(|it| it.extension().is_some_and(|it| it == "yaml"));
+        files.sort();
+        let texts = files.iter().map(|it| std::fs::read_to_string(it).unwrap());
+        let defined = texts.flat_map(|it| Kind::read(&it));
+        kinds.extend(defined.filter(|it| ACTING.iter().any(|ending| it.name.ends_with(ending))));
+    }
+    kinds
+}
+
+/// How many workloads an object that draws from these pods may hit, of all of which its verdict tells; an error where that
+/// tells of less.
+fn sound(
+    verdict: &Verdict,
+    (list, most): &(Vec<usize>, usize),
+    world: &Inventory,
+) -> Result<usize, String> {
+    let assessment = verdict.assessment.as_ref();
+    // What is not known is over every limit.
+    let known = assessment.is_some_and(|it| it.blast.unknown.is_empty());
+    if verdict.decision == Decision::Deny && !known {
+        return Ok(0);
+    }
+    let number = |id: &PodId| {
+        let it = world.pod(*id);
+        PODS.iter().position(|pod| *pod.name == *it.name)
+    };
+    let mut hit = 0;
+    for (id, group) in world.groups() {
+        let members: BTreeSet<usize> = group.members.iter().filter_map(number).collect();
+        let drawn: BTreeSet<usize> = list
+            .iter()
+            .copied()
+            .filter(|it| members.contains(it))
+            .collect();
+        let hits = drawn.len().min(*most);
+        let impacts = assessment.into_iter().flat_map(|it| &it.blast.impacts);
+        let told = impacts
+            .filter(|it| it.group == id)
+            .map(|it| it.hits as usize);
+        let told = told.sum::<usize>();
+        if told < hits {
+            return Err(format!("{group}: {hits} may be hit, and {told} are told"));
+        }
+        hit += usize::from(hits > 0);
+    }
+    Ok(hit)
+}
+
+/// What selects pods in an object: its spec, or what a Schedule makes again and again.
+fn selecting(made: &Value) -> &Value {
+    let spec = &made["spec"];
+    let kind = spec["type"].as_str().filter(|_| made["kind"] == "Schedule");
+    match kind.and_then(|it| it.strip_suffix("Chaos")) {
+        Some(kind) => &spec[kind.to_lowercase() + "Chaos"],
+        None => spec,
+    }
+}
+
+/// A verdict, and how long it takes. The machine may have other things to do: of one that seems slow the quickest of ten
+/// counts, where that is asked for: of the program as it is released.
+fn timed(judged: impl Fn() -> Verdict) -> (Verdict, Duration) {
+    let once = || {
+        let begun = Instant::now();
+        let verdict = judged();
+        (verdict, begun.elapsed())
+    };
+    let (verdict, first) = once();
+    let counts = !cfg!(debug_assertions);
+    let more = if counts && first > LONGEST { 9 } else { 0 };
+    let took = (0..more).map(|_| once().1).fold(first, Duration::min);
+    (verdict, took)
+}
+
+#[test]
+fn whatever_a_definition_allows_gets_a_verdict_that_tells_no_less_than_may_happen() {
+    let (kinds, world, policies) = (kinds(), world(), policies());
+    if kinds.is_empty() {
+        return;
+    }
+    let (mut compared, mut hitting, mut slowest) = (0, 0, (Duration::ZERO, 0));
+    let mut wrong = BTreeMap::new();
+    let cases = cases();
+    for seed in seeds(cases) {
+        let mut rng = Rng::with_seed(seed);
+        let made = kinds[rng.usize(..kinds.len())].make(&mut rng);
+        let Ok(object) = Object::new(made) else {
+            continue;
+        };
+        let place = object.reference().namespace.clone();
+        let request = Request::create(object, User::named("jane"));
+        let (verdict, took) = timed(|| judge(&world, &policies, &request, now()));
+        slowest = slowest.max((took, seed));
+        let made = request.object.as_ref().unwrap().value();
+        let Some(drawn) = drawn(selecting(made), &place, &PODS) else {
+            continue;
+        };
+        compared += 1;
+        let sound = sound(&verdict, &drawn, &world);
+        hitting += u64::from(sound.as_ref().is_ok_and(|hit| *hit > 0));
+        if let Err(why) = sound {
+            let kind = made["kind"].as_str().unwrap_or_default().to_owned();
+            let told = || {
+                format!(
+                    "seed {seed}: {why}\n{}\n{}",
+                    made["spec"],
+                    verdict.explain()
+                )
+            };
+            wrong.entry((kind, why.clone())).or_insert_with(told);
+        }
+    }
+    println!(
+        "{cases} objects, {compared} selections compared, {hitting} of them may hit something, the slowest verdict {:?} (seed {})",
+        slowest.0, slowest.1
+    );
+    assert!(compared > cases / 10 && hitting >= compared / 100);
+    assert!(
+        cfg!(debug_assertions) || slowest.0 <= LONGEST,
+        "{slowest:?}"
+    );
+    assert!(
+        wrong.is_empty(),
+        "{}",
+        wrong.into_values().collect::<Vec<_>>().join("\n")
+    );
+}

@@ -1,0 +1,7 @@
+//! Sanctioned experiments: validation, the state machine, the controller and probes.
+
+pub(crate) mod controller;
+pub(crate) mod experiments;
+pub(crate) mod probes;
+pub(crate) mod state_machine;
+pub(crate) mod validation;

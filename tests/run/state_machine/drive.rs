@@ -1,0 +1,250 @@
+//! A run from its beginning to its end, with what happens meanwhile, and with who carries it out stopped in
+//! the middle.
+
+use std::time::Duration;
+
+use firebreak::run::advance;
+use firebreak::run::effect::Effect;
+use firebreak::run::observed::{Closed, Refusal, Refused};
+use firebreak::run::spec::status::{PhaseWord, ResultWord};
+
+use crate::run::state_machine::world::{Tool, World, seconds};
+
+/// Something that happens so long after a phase was entered.
+#[derive(Debug, Clone)]
+pub(crate) struct Event {
+    pub(crate) phase: PhaseWord,
+    pub(crate) after: Duration,
+    pub(crate) what: String,
+}
+
+/// What becomes of whoever carries the run out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Crash {
+    /// Nothing.
+    Never,
+    /// It ends at this step, once the status is stored, and before anything is done.
+    Before(usize),
+    /// It ends at this step after it has done this much.
+    After(usize, usize),
+    /// At this step it stands still, another goes on, and then it does what it was about to do.
+    Stale(usize),
+}
+
+/// How long who stood still stood still.
+const STILL: Duration = Duration::from_secs(40);
+
+/// More steps than any run takes.
+const STEPS: usize = 1_200;
+
+/// Runs until the run is closed or nothing happens any more. How many steps it took.
+pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize {
+    let mut left: Vec<Event> = events.to_vec();
+    let mut late: Vec<(jiff::Timestamp, Effect)> = Vec::new();
+    let mut entered = world.now;
+    let mut phase = world.run.status.phase;
+    for step in 0..STEPS {
+        if world.run.status.phase != phase {
+            (phase, entered) = (world.run.status.phase, world.now);
+        }
+        let due = |it: &Event| it.phase == phase && world.now >= entered + it.after;
+        let (now, later): (Vec<Event>, Vec<Event>) = left.into_iter().partition(due);
+        left = later;
+        for event in now {
+            happen(world, &event.what);
+        }
+        let (over, still): (Vec<_>, Vec<_>) = late.into_iter().partition(|it| it.0 <= world.now);
+        late = still;
+        for (_, effect) in over {
+            world.carry_out(&effect);
+        }
+        let version = world.version;
+        let now = world.clock();
+        let next = advance(&world.run, &world.seen(), now);
+        let Some(wake) = next.wake else {
+            return step;
+        };
+        if !world.store(&next.status, version) {
+            continue;
+        }
+        let doing: &[Effect] = match crash {
+            Crash::Before(at) if at == step => &[],
+            Crash::After(at, much) if at == step => &next.effects[..much.min(next.effects.len())],
+            Crash::Stale(at) if at == step => {
+                let when = world.now + STILL;
+                late.extend(next.effects.iter().map(|it| (when, it.clone())));
+                &[]
+            }
+            Crash::Never | Crash::Before(_) | Crash::After(..) | Crash::Stale(_) => &next.effects,
+        };
+        for effect in doing {
+            world.carry_out(effect);
+        }
+        let wait = Duration::try_from(wake.duration_since(now)).unwrap_or_default();
+        // Nobody looks at the very instant, and whoever takes over after a crash takes a while.
+        let taken_over = matches!(crash, Crash::Before(at) | Crash::After(at, _) | Crash::Stale(at) if at == step);
+        world.pass(
+            wait.max(seconds(1))
+                + if taken_over {
+                    seconds(9)
+                } else {
+                    Duration::ZERO
+                },
+        );
+    }
+    STEPS
+}
+
+/// Something happens.
+pub(crate) fn happen(world: &mut World, what: &str) {
+    let words: Vec<&str> = what.split_whitespace().collect();
+    let known = to_the_database(world, &words)
+        || to_the_run(world, &words)
+        || to_those_it_needs(world, &words);
+    assert!(known, "{what:?} is nothing that happens");
+}
+
+/// Something happens to the database; whether that is known.
+fn to_the_database(world: &mut World, words: &[&str]) -> bool {
+    match words {
+        ["busy"] => world.busy = true,
+        ["idle"] => world.busy = false,
+        ["unhealthy"] => world.unhealthy = true,
+        ["replicas", "lag"] => world.lag = Some(seconds(60)),
+        ["another", "node", "fails"] => world.failing = true,
+        ["another", "node", "returns"] => world.failing = false,
+        ["rows", "lost"] => world.lost = true,
+        ["rows", "found"] => world.lost = false,
+        ["somebody", "changes", "it", "back"] => world.change_back(),
+        ["spec", "changed"] => world.generation += 1,
+        ["backup", "fails"] => world.breaks_backup = true,
+        ["backup", "of", "yesterday"] => world.backup = Some(world.now - seconds(100_000)),
+        ["backup", "of", "today"] => world.backup = Some(world.now - seconds(10_000)),
+        ["backup", "of", "tomorrow"] => world.backup = Some(world.now + seconds(100_000)),
+        ["nobody", "tells", "who", "leads"] => world.untold = true,
+        ["somebody", "tells", "who", "leads"] => world.untold = false,
+        ["members", "return", "in", time] => world.returns = time_of(time),
+        [name, "dies"] => world.replace(index(name)),
+        [name, "is", "taken", "away"] => world.away = Some(index(name)),
+        [name, "leads"] => {
+            let leads = index(name);
+            for (at, member) in world.members.iter_mut().enumerate() {
+                member.primary = at == leads;
+            }
+        }
+        [name, "writes", "too"] => world.members[index(name)].primary = true,
+        [name, "writes", "no", "more"] => world.members[index(name)].primary = false,
+        _ => return false,
+    }
+    true
+}
+
+/// Somebody does something to the run, or wants something else of it; whether that is known.
+fn to_the_run(world: &mut World, words: &[&str]) -> bool {
+    match words {
+        ["abort"] => world.run.spec.abort = true,
+        ["delete"] => world.run.deleting = true,
+        ["unapproved"] => world.run.unapproved = true,
+        ["dry", "run"] => world.run.spec.dry_run = true,
+        ["experiment", "unreadable"] => {
+            world.run.unreadable = Some("spec.new: unknown field `new`".to_owned());
+        }
+        ["late"] => world.now += seconds(301),
+        ["backups", "at", "most", "a", "day", "old"] => {
+            world.run.plan.max_age = Some(seconds(86_400));
+        }
+        ["status", "edited"] => {
+            world.run.status.pinned = None;
+            world.run.status.since = None;
+            world.version += 1;
+        }
+        ["status", "set", "back"] => {
+            world.run.status.phase = PhaseWord::Preflight;
+            world.version += 1;
+            world.phases.clear();
+        }
+        ["status", "set", "forward"] => {
+            world.run.status.phase = PhaseWord::Verifying;
+            world.version += 1;
+        }
+        ["lag", "matters"] => world.run.plan.lag_matters = true,
+        ["object", "deleted"] => world.lose_object(),
+        ["object", "gone"] => world.remove_object(),
+        ["object", "over"] => world.end_object(),
+        ["object", "paused"] => world.pause_object(true),
+        ["object", "resumed"] => world.pause_object(false),
+        ["object", "loses", "its", "marks"] => world.unmark_object(),
+        ["name", "taken"] => world.take_name(),
+        _ => return false,
+    }
+    true
+}
+
+/// Something happens to those that a run needs: its tool, the API server, the guard, probes and clocks; whether that is
+/// known.
+fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
+    match words {
+        ["tool", how] => world.tool = tool(how),
+        ["tool", "begins", "again"] => world.again = true,
+        ["stop"] => world.stopped = true,
+        ["release"] => world.stopped = false,
+        ["blackout"] => close(world, false),
+        ["halting", "blackout"] => close(world, true),
+        ["blind"] => world.blind = true,
+        ["sight"] => world.blind = false,
+        ["object", "hidden"] => world.hidden = true,
+        ["object", "shown"] => world.hidden = false,
+        ["probe", "bad"] => world.probe = ResultWord::Bad,
+        ["probe", "good"] => world.probe = ResultWord::Good,
+        ["probe", "waiting"] => world.probe = ResultWord::Waiting,
+        ["probe", "silent"] => world.probe = ResultWord::Unknown,
+        ["others", "hold", "it"] => world.refuses = true,
+        ["guard", "denies"] => refuse(world, "Denied", "too many"),
+        ["guard", "away"] => refuse(world, "GuardUnavailable", "no answer"),
+        ["guard", "answers"] => world.refused = None,
+        ["ledgers", "silent"] => world.silent = true,
+        ["ledgers", "answer"] => world.silent = false,
+        ["nothing", "can", "be", "made"] => world.makes_nothing = true,
+        ["policies", "changed"] => world.forbidden = true,
+        ["refused", reason] => refuse(world, reason, "as looked at"),
+        ["check", name, result] => {
+            let result = serde_json::from_value((*result).into()).unwrap();
+            world.check = ((*name).to_owned(), result);
+        }
+        ["clock", time, way] => {
+            let by = i64::try_from(time_of(time).as_secs()).unwrap();
+            world.ahead = if *way == "ahead" { by } else { -by };
+        }
+        _ => return false,
+    }
+    true
+}
+
+fn tool(how: &str) -> Tool {
+    let mut all = Tool::ALL.into_iter();
+    let found = all.find(|it| format!("{it:?}").to_lowercase() == how);
+    found.unwrap_or_else(|| panic!("no tool is {how:?}"))
+}
+
+fn time_of(text: &str) -> Duration {
+    seconds(text.trim_end_matches('s').parse().unwrap())
+}
+
+fn refuse(world: &mut World, reason: &str, message: &str) {
+    let mut all = Refusal::ALL.into_iter();
+    world.refused = Some(Refused {
+        reason: all.find(|it| it.name() == reason).unwrap(),
+        message: message.to_owned(),
+    });
+}
+
+fn close(world: &mut World, halts: bool) {
+    world.closed = Some(Closed {
+        why: "month end".to_owned(),
+        halts,
+    });
+}
+
+fn index(name: &str) -> usize {
+    name.trim_start_matches("pg-").parse().unwrap()
+}

@@ -1,0 +1,11 @@
+//! The server process: TLS, watches, leader election, audits and telemetry.
+
+pub(crate) mod audit;
+pub(crate) mod cert_rotation;
+pub(crate) mod configuration;
+pub(crate) mod leader;
+pub(crate) mod metrics;
+pub(crate) mod serve;
+pub(crate) mod tls;
+pub(crate) mod traces;
+pub(crate) mod watch;

@@ -1,0 +1,10 @@
+//! Helpers that several groups of tests share.
+
+pub(crate) mod caller;
+pub(crate) mod command;
+pub(crate) mod fake_api;
+pub(crate) mod ports;
+pub(crate) mod render;
+pub(crate) mod s3;
+pub(crate) mod shop;
+pub(crate) mod source;

@@ -1,0 +1,94 @@
+//! What people see of denials in their namespaces: an Event for each cause, however often it comes.
+
+use firebreak::cli::examples;
+use firebreak::inventory::{Inventory, Origin};
+use firebreak::judge::judge;
+use firebreak::object::Object;
+use firebreak::request::{Request, User};
+use firebreak::webhook::denials::Denials;
+use serde_json::{Value, json};
+use tokio::time::{Duration, sleep};
+
+use crate::inventory::facts::{example_world, policies};
+use crate::support::fake_api::FakeApi;
+
+const EVENTS: &str = "/apis/events.k8s.io/v1/namespaces/percona/events";
+
+/// Somebody kills every member of a database.
+fn kill(name: &str) -> Request {
+    let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        "metadata": {"name": name, "namespace": "percona"},
+        "spec": {"action": "pod-kill", "mode": "all",
+            "selector": {"labelSelectors": {"app.kubernetes.io/component": "pxc"}}}});
+    Request::create(Object::new(object).unwrap(), User::named("engineer"))
+}
+
+/// The Events that were made, and the changes of them.
+fn written(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
+    let writes = api.writes().into_iter();
+    let here = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
+    here.map(|(_, body)| body)
+        .partition(|body| body.get("reason").is_some())
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_cause_has_one_event_however_often_it_comes() {
+    let api = FakeApi::default();
+    let (denials, work) = Denials::of(api.client(), "firebreak-0");
+    let work = tokio::spawn(work);
+    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let (policies, now) = (policies(), examples::now());
+    let tell = |request: &Request| {
+        let verdict = judge(&inventory, &policies, request, now);
+        denials.tell(request, &verdict, now);
+    };
+    let dry = Request {
+        dry_run: true,
+        ..kill("dry")
+    };
+    tell(&dry);
+    for _ in 0..100 {
+        tell(&kill("all"));
+        sleep(Duration::from_secs(1)).await;
+    }
+    sleep(Duration::from_mins(1)).await;
+    let (made, changed) = written(&api);
+    assert_eq!(made.len(), 1, "{made:#?}");
+    let event = &made[0];
+    assert_eq!(event["reason"], "ChaosDenied");
+    assert_eq!(event["regarding"]["name"], "all");
+    assert_eq!(event["related"]["kind"], "BlastRadiusPolicy");
+    let note = event["note"].as_str().unwrap();
+    assert!(note.starts_with("denied for engineer: "), "{note}");
+    assert!(
+        (1..=7).contains(&changed.len()),
+        "{} in 160 s",
+        changed.len()
+    );
+    assert_eq!(changed.last().unwrap()["series"]["count"], 100);
+    sleep(Duration::from_mins(10)).await;
+    assert_eq!(
+        written(&api).1.len(),
+        changed.len(),
+        "nothing new, nothing written"
+    );
+    drop(denials);
+    work.await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_makes_up_names_does_not_fill_the_store() {
+    let api = FakeApi::default();
+    let (denials, work) = Denials::of(api.client(), "firebreak-0");
+    let work = tokio::spawn(work);
+    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let (policies, now) = (policies(), examples::now());
+    let verdict = judge(&inventory, &policies, &kill("all"), now);
+    for number in 0..400 {
+        denials.tell(&kill(&format!("kill-{number}")), &verdict, now);
+        sleep(Duration::from_millis(10)).await;
+    }
+    drop(denials);
+    work.await.unwrap();
+    assert_eq!(written(&api).0.len(), 256);
+}
