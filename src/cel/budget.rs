@@ -1,54 +1,56 @@
-//! What an evaluation may cost, counted in steps, so that the same expression over the same object always costs the same.
+//! Cost limit of an evaluation. Cost is counted in steps, so the same expression over the same
+//! object always costs the same.
 
 use std::borrow::Cow;
 
 use super::value::Value;
 
-/// What is left of the steps that an evaluation may take.
+/// Remaining cost budget of an evaluation, in steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Budget {
     left: u64,
 }
 
-/// Why an expression has no value.
+/// Error from evaluating an expression.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Failure {
-    /// The expression errs on this object. A sentence for people.
+    /// A runtime error, with a human-readable message.
     #[error("{0}")]
     Wrong(Cow<'static, str>),
-    /// A function does not take values of these types.
-    #[error("it takes no values of these types")]
+    /// No overload of the function accepts the argument types.
+    #[error("no matching overload for these argument types")]
     Unfit,
-    /// It costs more than it may. No operator hides this failure.
-    #[error("it costs more than it may")]
+    /// The cost limit was exceeded. No operator absorbs this error.
+    #[error("cost limit exceeded")]
     Exhausted,
 }
 
-/// A value, or why there is none.
+/// Result of evaluating an expression.
 pub type Answer<'a> = Result<Value<'a>, Failure>;
 
-/// The failure of an expression that errs.
+/// Creates a runtime error.
 pub(super) fn wrong(why: impl Into<Cow<'static, str>>) -> Failure {
     Failure::Wrong(why.into())
 }
 
 impl Budget {
-    /// A budget of so many steps.
+    /// Creates a budget of `steps` steps.
     #[must_use]
     pub fn new(steps: u64) -> Self {
         Self { left: steps }
     }
 
-    /// How many steps are left.
+    /// Returns the number of steps remaining.
     #[must_use]
     pub fn left(&self) -> u64 {
         self.left
     }
 
-    /// Takes steps away.
+    /// Deducts `steps` from the budget.
     ///
     /// # Errors
-    /// `Exhausted` when fewer are left; then none is left.
+    ///
+    /// Returns `Exhausted` and empties the budget if fewer steps remain.
     pub fn charge(&mut self, steps: usize) -> Result<(), Failure> {
         let steps = u64::try_from(steps).unwrap_or(u64::MAX);
         let rest = self.left.checked_sub(steps);
@@ -56,10 +58,11 @@ impl Budget {
         rest.map(|_| ()).ok_or(Failure::Exhausted)
     }
 
-    /// Pays for walking over or making a text or bytes of this length: a step for ten.
+    /// Charges for scanning or allocating `length` bytes, at one step per ten bytes.
     ///
     /// # Errors
-    /// As [`Budget::charge`].
+    ///
+    /// See [`CostBudget::charge`].
     pub fn charge_text(&mut self, length: usize) -> Result<(), Failure> {
         self.charge(length.div_ceil(10))
     }

@@ -1,4 +1,4 @@
-//! What expressions may name: variables and the types of records. Compiles expressions.
+//! The compilation environment: declared variables and record types.
 
 use std::sync::Arc;
 
@@ -9,31 +9,31 @@ use super::refusal::Refusal;
 use super::signature;
 use super::types::{Record, Type};
 
-/// A type of records.
+/// Declaration of a record type.
 #[derive(Debug, Clone, Copy)]
 pub struct Shape {
-    /// Its name.
+    /// Type name.
     pub name: &'static str,
-    /// What it is, a sentence.
+    /// One-sentence description.
     pub says: &'static str,
-    /// Its fields.
+    /// Field declarations.
     pub fields: &'static [Declared],
 }
 
-/// A variable or a field.
+/// Declaration of a variable or a record field.
 #[derive(Debug, Clone, Copy)]
 pub struct Declared {
-    /// Its name.
+    /// Variable or field name.
     pub name: &'static str,
-    /// Its type in words, as in `list(string)`; shapes by their names.
+    /// Type expression, such as `list(string)`. Record types are referenced by name.
     pub kind: &'static str,
-    /// What it is, a sentence.
+    /// One-sentence description.
     pub says: &'static str,
-    /// A rule that reads it.
+    /// Example rule that reads the variable or field.
     pub example: &'static str,
 }
 
-/// What expressions may name.
+/// The variables in scope when an expression is compiled.
 #[derive(Debug, Clone, Default)]
 pub struct Environment {
     pub(super) variables: Vec<Variable>,
@@ -44,13 +44,13 @@ pub struct Environment {
 pub(super) struct Variable {
     pub(super) name: String,
     pub(super) kind: Type,
-    /// How deep the expression behind it is nested.
+    /// Nesting depth of the expression that defines the variable.
     pub(super) nesting: usize,
 }
 
 impl Environment {
-    /// An environment of these variables. A shape may name only shapes before it; a word that names
-    /// no type is `dyn`.
+    /// Creates an environment. A record type may refer only to those declared before it; an
+    /// unrecognized type expression becomes `dyn`.
     #[must_use]
     pub fn new(shapes: &[Shape], variables: &[Declared]) -> Self {
         let mut records: Vec<Type> = Vec::new();
@@ -73,7 +73,7 @@ impl Environment {
         }
     }
 
-    /// Declares a further variable, such as `variables.owner`, that gives what a program gives.
+    /// Declares another variable, such as `variables.owner`, with the output type of `program`.
     pub fn declare(&mut self, name: &str, program: &Program) {
         self.variables.push(Variable {
             name: name.to_owned(),
@@ -82,16 +82,17 @@ impl Environment {
         });
     }
 
-    /// Where a variable stands among those declared.
+    /// Returns the index of a variable, in declaration order.
     #[must_use]
     pub fn slot(&self, name: &str) -> Option<usize> {
         self.variables.iter().position(|own| own.name == name)
     }
 
-    /// Compiles an expression.
+    /// Parses and type-checks an expression.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
+    ///
+    /// Returns the first syntax or type error, with its location.
     pub fn compile(&self, source: &str) -> Result<Program, Refusal> {
         check(self, source, &parse(source)?)
     }

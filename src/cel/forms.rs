@@ -1,41 +1,41 @@
-//! Forms of expressions that are no calls of functions: what the documentation says of them.
+//! Documentation for macros and other syntax that is not a function call.
 
-/// A form of expression that is no call of a function.
+/// A macro or operator that is not a function call.
 #[derive(Debug, Clone, Copy)]
 pub struct Form {
-    /// How it is written.
+    /// Accepted syntax.
     pub forms: &'static [&'static str],
-    /// What it gives, a sentence.
+    /// One-sentence description of the result.
     pub says: &'static str,
-    /// Expressions and what they give, in JSON.
+    /// Example expressions with their results as JSON.
     pub examples: &'static [(&'static str, &'static str)],
 }
 
-/// Macros and the operators that decide what of their operands is evaluated.
+/// The macros, and the operators that control which of their operands are evaluated.
 pub const FORMS: &[Form] = &[
     Form {
         forms: &["has(a.b)"],
-        says: "Whether a field is there. What it is a field of must be there, or null.",
+        says: "Whether the field is present. The operand itself must be present, or null.",
         examples: &[("has({'a': 1}.a)", "true"), ("has({'a': 1}.b)", "false")],
     },
     Form {
         forms: &["a && b"],
-        says: "Whether both hold. One that does not hides an error of the other.",
+        says: "Logical AND. A false operand absorbs an error in the other.",
         examples: &[("true && false", "false"), ("1 / 0 == 1 && false", "false")],
     },
     Form {
         forms: &["a || b"],
-        says: "Whether one holds. One that does hides an error of the other.",
+        says: "Logical OR. A true operand absorbs an error in the other.",
         examples: &[("true || false", "true"), ("1 / 0 == 1 || true", "true")],
     },
     Form {
         forms: &["a ? b : c"],
-        says: "One or the other; the other is not evaluated. Both are of one type.",
+        says: "Conditional. Only the selected branch is evaluated. Both branches must have the same type.",
         examples: &[("2 > 1 ? 'more' : 'less'", "\"more\"")],
     },
     Form {
         forms: &["a.?b"],
-        says: "A field that may not be there, as an optional.",
+        says: "The field as an optional, which is empty if the field is absent.",
         examples: &[
             ("{'a': 1}.?b.hasValue()", "false"),
             ("{'a': 1}.?a.orValue(0)", "1"),
@@ -43,7 +43,7 @@ pub const FORMS: &[Form] = &[
     },
     Form {
         forms: &["a[?b]"],
-        says: "What a key or place may hold, as an optional.",
+        says: "The value at a key or index as an optional, which is empty if there is none.",
         examples: &[
             ("{'a-b': 1}[?'a-b'].orValue(0)", "1"),
             ("[1, 2][?5].orValue(0)", "0"),
@@ -51,7 +51,7 @@ pub const FORMS: &[Form] = &[
     },
     Form {
         forms: &["[?a]", "{?k: a}"],
-        says: "A value of a list or map that is left out where the optional is empty.",
+        says: "A list element or map entry that is omitted if the optional is empty.",
         examples: &[
             ("[1, ?optional.none()]", "[1]"),
             ("{?'k': optional.of(1)}", "{\"k\": 1}"),
@@ -64,7 +64,7 @@ pub const FORMS: &[Form] = &[
             "list.all(i, x, condition)",
             "map.all(k, v, condition)",
         ],
-        says: "Whether a condition holds for all values of a list, or all keys of a map; with two names, for all places and values or keys and values.",
+        says: "Whether the condition is true for all list elements or map keys; with two variables, for all index-value or key-value pairs.",
         examples: &[
             ("[1, 2].all(x, x > 0)", "true"),
             ("{'a': 1}.all(k, v, v > 1)", "false"),
@@ -72,7 +72,7 @@ pub const FORMS: &[Form] = &[
     },
     Form {
         forms: &["list.exists(x, condition)", "map.exists(k, v, condition)"],
-        says: "Whether a condition holds for one value or more.",
+        says: "Whether the condition is true for at least one element.",
         examples: &[
             ("[1, 2].exists(x, x > 1)", "true"),
             ("{'a': 1}.exists(k, v, v > 1)", "false"),
@@ -83,7 +83,7 @@ pub const FORMS: &[Form] = &[
             "list.exists_one(x, condition)",
             "map.existsOne(k, v, condition)",
         ],
-        says: "Whether a condition holds for exactly one value. Both spellings take one name or two.",
+        says: "Whether the condition is true for exactly one element. Both spellings accept one or two variables.",
         examples: &[
             ("[1, 2, 2].exists_one(x, x == 1)", "true"),
             ("[1, 2, 2].existsOne(i, x, x == 2)", "false"),
@@ -91,12 +91,12 @@ pub const FORMS: &[Form] = &[
     },
     Form {
         forms: &["list.filter(x, condition)"],
-        says: "The values, or keys, for which a condition holds.",
+        says: "The list elements or map keys for which the condition is true.",
         examples: &[("[1, 2, 3].filter(x, x > 1)", "[2, 3]")],
     },
     Form {
         forms: &["list.map(x, value)", "list.map(x, condition, value)"],
-        says: "What each value gives; with a condition, those for which it holds.",
+        says: "The list of transformed elements. With a condition, only matching elements are included.",
         examples: &[
             ("[1, 2].map(x, x * 10)", "[10, 20]"),
             ("[1, 2].map(x, x > 1, x * 10)", "[20]"),
@@ -107,7 +107,7 @@ pub const FORMS: &[Form] = &[
             "list.transformList(i, x, value)",
             "map.transformList(k, v, condition, value)",
         ],
-        says: "The same with two names.",
+        says: "Like `map`, with two variables.",
         examples: &[(
             "['a', 'b'].transformList(i, x, string(i) + x)",
             "[\"0a\", \"1b\"]",
@@ -118,7 +118,7 @@ pub const FORMS: &[Form] = &[
             "map.transformMap(k, v, value)",
             "map.transformMap(k, v, condition, value)",
         ],
-        says: "A map of the same keys to what each entry gives.",
+        says: "A map with the same keys and transformed values.",
         examples: &[("{'a': 1}.transformMap(k, v, v + 1)", "{\"a\": 2}")],
     },
     Form {
@@ -126,7 +126,7 @@ pub const FORMS: &[Form] = &[
             "map.transformMapEntry(k, v, entry)",
             "map.transformMapEntry(k, v, condition, entry)",
         ],
-        says: "A map of the entries that each gives. A key that comes twice is an error.",
+        says: "A map that merges the entries produced by each iteration. A duplicate key is an error.",
         examples: &[(
             "{'a': 1}.transformMapEntry(k, v, {k + k: v})",
             "{\"aa\": 1}",
@@ -134,17 +134,17 @@ pub const FORMS: &[Form] = &[
     },
     Form {
         forms: &["list.sortBy(x, key)"],
-        says: "The list in the order of what each value gives.",
+        says: "The list sorted by the key computed for each element.",
         examples: &[("['bb', 'a'].sortBy(x, size(x))", "[\"a\", \"bb\"]")],
     },
     Form {
         forms: &["optional.optMap(x, value)"],
-        says: "What the value gives that is there, as an optional.",
+        says: "An optional with the transformed value, or an empty one if the receiver is empty.",
         examples: &[("optional.of(2).optMap(x, x * 2).value()", "4")],
     },
     Form {
         forms: &["optional.optFlatMap(x, optional)"],
-        says: "The same with what gives an optional itself.",
+        says: "Like `optMap`, for an expression that itself returns an optional.",
         examples: &[(
             "optional.of({'a': 1}).optFlatMap(x, x.?b).hasValue()",
             "false",

@@ -1,4 +1,4 @@
-//! Instants of the years 1 to 9999, to the nanosecond, each with the offset from UTC it was written with.
+//! Timestamps in the years 1 to 9999, with nanosecond precision and their original UTC offset.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -6,7 +6,7 @@ use std::fmt;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 
-/// An instant. The offset it was written with is kept to write it again, and is no part of what it is.
+/// A CEL timestamp. The UTC offset is used for formatting only and does not affect comparison.
 #[derive(Debug, Clone, Copy)]
 pub struct Instant {
     seconds: i64,
@@ -14,19 +14,19 @@ pub struct Instant {
     offset: i32,
 }
 
-/// The first second of the year 1 and the last of the year 9999, counted from 1970.
+/// Unix times of the first second of year 1 and the last second of year 9999.
 const SECONDS: std::ops::RangeInclusive<i64> = -62_135_596_800..=253_402_300_799;
 
 const NANOS_A_SECOND: i64 = 1_000_000_000;
 
-/// After so many years the calendar is the same again, days of the week and all. It is read that much
-/// earlier, where no offset leads out of the years that it is made for.
+/// Period of the Gregorian calendar, weekdays included. Dates are computed one period earlier, so
+/// that no offset takes them outside the years that `jiff` supports.
 const CYCLE_YEARS: i64 = 400;
 const CYCLE: i64 = 146_097 * 24 * 60 * 60;
 
 impl Instant {
-    /// The instant so many seconds after 1970 began, and so many nanoseconds after that; `None` when
-    /// it is not in the years 1 to 9999, or when the nanoseconds make up a second or more.
+    /// Creates a timestamp from Unix seconds and nanoseconds. Returns `None` outside the years 1 to
+    /// 9999, or if `nanos` is negative or a second or more.
     #[must_use]
     pub fn of(seconds: i64, nanos: i32) -> Option<Self> {
         let within = SECONDS.contains(&seconds) && (0..1_000_000_000).contains(&nanos);
@@ -37,7 +37,7 @@ impl Instant {
         })
     }
 
-    /// The first there is.
+    /// Returns the earliest timestamp, `0001-01-01T00:00:00Z`.
     #[must_use]
     pub fn first() -> Self {
         Self {
@@ -47,13 +47,13 @@ impl Instant {
         }
     }
 
-    /// The instant of a text such as `2026-11-21T10:00:00Z` or `2026-11-21T10:00:00.5+02:00`.
+    /// Parses a timestamp such as `2026-11-21T10:00:00Z` or `2026-11-21T10:00:00.5+02:00`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let mut rest = Rest(text);
         let [year, month, day] = [rest.number(4)?, rest.after('-', 2)?, rest.after('-', 2)?];
         rest.skip(&['T'])?;
-        // The clock that Kubernetes reads with takes an hour of one digit, too.
+        // The time parser that Kubernetes uses also accepts a one-digit hour.
         let hour = rest.number(2).or_else(|| rest.number(1))?;
         let [minute, second] = [rest.after(':', 2)?, rest.after(':', 2)?];
         let nanos = rest.fraction()?;
@@ -74,25 +74,26 @@ impl Instant {
         whole.then(|| Self::of(seconds, nanos).map(|instant| instant.written_at(offset)))?
     }
 
-    /// The same instant, written with so many seconds east of UTC.
+    /// Returns the same timestamp, formatted with an offset of `offset` seconds east of UTC.
     #[must_use]
     pub fn written_at(self, offset: i32) -> Self {
         Self { offset, ..self }
     }
 
-    /// Seconds since 1970 began.
+    /// Returns the seconds since the Unix epoch.
     #[must_use]
     pub fn seconds(self) -> i64 {
         self.seconds
     }
 
-    /// Nanoseconds since its second began.
+    /// Returns the nanoseconds within the second.
     #[must_use]
     pub fn nanos(self) -> i32 {
         self.nanos
     }
 
-    /// The instant so many nanoseconds later, written as this one.
+    /// Adds `duration` nanoseconds, preserving the offset. Returns `None` if the result is out of
+    /// range.
     #[must_use]
     pub fn plus(self, duration: i64) -> Option<Self> {
         let nanos = i64::from(self.nanos) + duration % NANOS_A_SECOND;
@@ -101,7 +102,7 @@ impl Instant {
         Some(Self::of(seconds, nanos)?.written_at(self.offset))
     }
 
-    /// What calendar and clock show so many seconds east of UTC.
+    /// Returns the civil date and time at `offset` seconds east of UTC.
     #[must_use]
     pub fn shown_at(self, offset: i32) -> Shown {
         let seconds = self.seconds + i64::from(offset) - CYCLE;
@@ -109,7 +110,7 @@ impl Instant {
         Shown(Offset::UTC.to_datetime(past))
     }
 
-    /// How many nanoseconds it is after another instant.
+    /// Returns the nanoseconds elapsed since `other`, or `None` on overflow.
     #[must_use]
     pub fn since(self, other: Self) -> Option<i64> {
         (self.seconds - other.seconds)
@@ -118,25 +119,26 @@ impl Instant {
     }
 }
 
-/// What calendar and clock show.
+/// A civil date and time.
 #[derive(Debug, Clone, Copy)]
 pub struct Shown(DateTime);
 
 impl Shown {
-    /// The year, which is 0 or 10000 only by an offset.
+    /// Returns the year. It is 0 or 10000 only as the result of an offset.
     #[must_use]
     pub fn year(&self) -> i64 {
         i64::from(self.0.year()) + CYCLE_YEARS
     }
 
-    /// All that is shown but the year.
+    /// Returns the date and time shifted back by one calendar cycle: every field except the year is
+    /// correct.
     #[must_use]
     pub fn in_its_year(&self) -> DateTime {
         self.0
     }
 }
 
-/// As RFC 3339 has it, with as many digits of a second as there are.
+/// Formats as RFC 3339, with as many fractional digits as needed.
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let shown = self.shown_at(self.offset);
@@ -173,11 +175,11 @@ impl Ord for Instant {
     }
 }
 
-/// What is not read yet of a text.
+/// The unparsed remainder of a timestamp string.
 struct Rest<'t>(&'t str);
 
 impl Rest<'_> {
-    /// A number of so many digits.
+    /// Consumes a number of exactly `digits` digits.
     fn number(&mut self, digits: usize) -> Option<i32> {
         let (number, rest) = self.0.split_at_checked(digits)?;
         let number = number
@@ -188,20 +190,21 @@ impl Rest<'_> {
         number.parse().ok()
     }
 
-    /// A number of so many digits after a sign.
+    /// Consumes `separator`, then a number of exactly `digits` digits.
     fn after(&mut self, sign: char, digits: usize) -> Option<i32> {
         self.skip(&[sign])?;
         self.number(digits)
     }
 
-    /// One of these signs.
+    /// Consumes one character if it is in `accepted`.
     fn skip(&mut self, signs: &[char]) -> Option<char> {
         let sign = self.0.chars().next().filter(|sign| signs.contains(sign))?;
         self.0 = self.0.strip_prefix(sign)?;
         Some(sign)
     }
 
-    /// The nanoseconds of a fraction, 0 where there is none. Digits after the ninth count for nothing.
+    /// Consumes optional fractional seconds and returns them as nanoseconds. Digits after the ninth
+    /// are ignored.
     fn fraction(&mut self) -> Option<i32> {
         if self.skip(&['.', ',']).is_none() {
             return Some(0);
@@ -217,7 +220,7 @@ impl Rest<'_> {
         format!("{digits:0<9}").get(..9)?.parse().ok()
     }
 
-    /// The seconds east of UTC of `Z` or an offset.
+    /// Consumes `Z` or a numeric offset and returns the seconds east of UTC.
     fn offset(&mut self) -> Option<i32> {
         let sign = match self.skip(&['Z', '+', '-'])? {
             'Z' => return Some(0),
@@ -269,7 +272,7 @@ mod tests {
             "10000-01-01T00:00:00Z",
             "é026-11-21T10:00:00Z",
         ] {
-            assert!(Instant::parse(text).is_none(), "{text} is read");
+            assert!(Instant::parse(text).is_none(), "{text} should not parse");
         }
     }
 

@@ -1,4 +1,4 @@
-//! Values as JSON, for people.
+//! Converts CEL values to human-readable JSON.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -8,12 +8,13 @@ use super::budget::{Budget, Failure};
 use super::signature;
 use super::value::Value;
 
-/// The value as JSON: an instant in RFC 3339, a span of time in seconds (`90s`), bytes in base64, a
-/// type by its name, a key of a map as its text, an optional as `{"optional": …}` or `{"empty": true}`,
-/// a number that JSON cannot write as its name, and what has no text of its own as `<type>`.
+/// Converts a value to JSON. Timestamps become RFC 3339, durations seconds (`90s`), bytes base64,
+/// types their name, map keys strings, optionals `{"optional": …}` or `{"empty": true}`, non-finite
+/// numbers their name, and opaque values `<type>`.
 ///
 /// # Errors
-/// `Exhausted` when the value is larger than the budget has steps.
+///
+/// Returns `Exhausted` if the value is too large for the budget.
 pub fn to_json(value: &Value<'_>, budget: &mut Budget) -> Result<Json, Failure> {
     budget.charge(1)?;
     Ok(match value {
@@ -50,7 +51,7 @@ pub fn to_json(value: &Value<'_>, budget: &mut Budget) -> Result<Json, Failure> 
     })
 }
 
-/// A key as the text that JSON needs.
+/// Converts a map key to a JSON object key.
 fn name(key: &Value<'_>) -> String {
     match key {
         Value::String(text) => text.to_string(),
@@ -61,7 +62,7 @@ fn name(key: &Value<'_>) -> String {
     }
 }
 
-/// A value as the function `string` writes it.
+/// Converts a value with the CEL function `string`.
 fn text(value: &Value<'_>, budget: &mut Budget) -> Result<Json, Failure> {
     let (_, entry) = signature::find("string").ok_or(Failure::Unfit)?;
     let written = (entry.function.run)(std::slice::from_ref(value), budget)?;

@@ -1,49 +1,50 @@
-//! What is known of a text before it is parsed: that it is short enough for the parser's stack, and
-//! which brackets belong together, so that a part of it can be shown whole.
+//! Scans the source before parsing: checks that it is small enough for the parser's stack, and
+//! matches brackets so that a subexpression can be quoted in full.
 
 use super::refusal::{Refusal, Span};
 
-/// The longest expression, in bytes.
+/// Maximum length of an expression, in bytes.
 pub const LONGEST: usize = 16 * 1024;
 
-/// How deep an expression may be nested, counting the variables that it reads.
+/// Maximum nesting depth of an expression, including the definitions of the variables it reads.
 pub const NESTING: usize = 128;
 
-/// How deep the parser may nest brackets: what a stack of 1 MiB bears with room to spare.
+/// Maximum bracket nesting in the parser. Fits comfortably in a 1 MiB stack.
 pub(super) const BRACKETS: u16 = 64;
 
-/// How many signs of operators an expression may have. The parser makes a tree as deep as the longest
-/// chain of them, which a stack of 2 MiB bears up to 4,000. Those within texts count as well: whoever
-/// misleads us about where a text ends gains nothing.
+/// Maximum number of operator tokens in an expression. The parser builds a tree as deep as the
+/// longest operator chain, and a 2 MiB stack handles up to 4,000. Tokens inside string literals
+/// count too, so confusing the scanner about where a literal ends does not bypass the limit.
 const SIGNS: usize = 3_000;
 
-/// Refuses a text that the parser might not bear.
+/// Rejects source that could overflow the parser's stack.
 ///
 /// # Errors
-/// What there is too much of.
+///
+/// Reports the limit that was exceeded.
 pub(super) fn bear(source: &str) -> Result<(), Refusal> {
     let refuse = |at: usize, message: String| Err(Refusal::at(source, at, message));
     if source.len() > LONGEST {
         let length = source.len();
         return refuse(
             0,
-            format!("the expression has {length} bytes; at most {LONGEST}"),
+            format!("expression is {length} bytes long; the limit is {LONGEST}"),
         );
     }
     let signs = source.match_indices(|c: char| ".[+-*/%<>=!?".contains(c));
     let words = source.match_indices("in");
     match signs.chain(words).nth(SIGNS) {
-        Some((at, _)) => refuse(at, format!("more than {SIGNS} operators")),
+        Some((at, _)) => refuse(at, format!("expression has more than {SIGNS} operators")),
         None => Ok(()),
     }
 }
 
-/// The pairs of brackets of an expression, those within texts and comments aside.
+/// The matching bracket pairs of an expression, excluding those in string literals and comments.
 #[derive(Debug, Default)]
 pub(super) struct Pairs(Vec<Span>);
 
 impl Pairs {
-    /// Finds them.
+    /// Finds the bracket pairs in `source`.
     pub(super) fn of(source: &str) -> Self {
         let mut pairs = Vec::new();
         let mut open = Vec::new();
@@ -63,7 +64,7 @@ impl Pairs {
         Self(pairs)
     }
 
-    /// The part with the brackets that it opens or closes.
+    /// Extends `span` until it contains the partner of every bracket in it.
     pub(super) fn balance(&self, span: Span) -> Span {
         let mut span = span;
         let crossing = |pair: &&Span, span: Span| {
@@ -77,7 +78,8 @@ impl Pairs {
     }
 }
 
-/// How long the text, comment or character is that begins here.
+/// Returns the length of the string literal, quoted identifier, comment or character that starts at
+/// `at`.
 fn piece(source: &str, at: usize) -> usize {
     let rest = source.get(at..).unwrap_or_default();
     let until = |end: &str, from: usize| {
@@ -101,7 +103,7 @@ fn piece(source: &str, at: usize) -> usize {
     }
 }
 
-/// How long a text in single quotes or double is, escapes and all.
+/// Returns the length of a single- or double-quoted literal, including escapes.
 fn quoted(text: &str, quote: char) -> usize {
     let mut escaped = false;
     let end = text.char_indices().skip(1).find(|(_, c)| {
@@ -112,7 +114,7 @@ fn quoted(text: &str, quote: char) -> usize {
     end.map_or(text.len(), |(at, _)| at + quote.len_utf8())
 }
 
-/// Whether the quote here begins a raw text.
+/// Whether the quote at `at` opens a raw string.
 fn is_raw(source: &str, at: usize) -> bool {
     let before = source.get(..at).unwrap_or_default();
     let word = before.rfind(|c: char| !c.is_ascii_alphanumeric() && c != '_');
@@ -143,7 +145,7 @@ mod tests {
         let refused = |source: &str| bear(source).unwrap_err().message;
         assert_eq!(
             refused(&"a".repeat(LONGEST + 1)),
-            "the expression has 16385 bytes; at most 16384"
+            "expression is 16385 bytes long; the limit is 16384"
         );
         for link in ["+1", ".b", "[0]", " in a", "\n'.b'"] {
             let chain = format!("a{}", link.repeat(SIGNS + 1));

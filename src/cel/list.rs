@@ -1,4 +1,4 @@
-//! Lists: of an object, made by an expression, or seen through a view.
+//! CEL lists: borrowed from JSON, built by an expression, or backed by a lazy view.
 
 use std::fmt;
 use std::sync::Arc;
@@ -8,30 +8,30 @@ use super::value::Value;
 /// A list.
 #[derive(Clone)]
 pub enum List<'a> {
-    /// Of an object.
+    /// Borrowed from a JSON array.
     Json(&'a [serde_json::Value]),
-    /// Made by an expression.
+    /// Built by an expression.
     Built(Arc<[Value<'a>]>),
-    /// Seen through a view.
+    /// Backed by a lazy view.
     View(&'a (dyn Items + 'a)),
 }
 
-/// A list that makes its values only when they are asked for.
+/// A list whose elements are created on access.
 pub trait Items: Send + Sync {
-    /// How many there are.
+    /// Returns the number of elements.
     fn len(&self) -> usize;
 
-    /// The one at this place, counted from 0; `None` after the last.
+    /// Returns the element at a zero-based index, or `None` if it is out of range.
     fn get(&self, index: usize) -> Option<Value<'_>>;
 
-    /// Whether there is none.
+    /// Whether the list is empty.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
 }
 
 impl<'a> List<'a> {
-    /// How many values it has.
+    /// Returns the number of elements.
     #[must_use]
     pub fn len(&self) -> usize {
         match self {
@@ -41,13 +41,13 @@ impl<'a> List<'a> {
         }
     }
 
-    /// Whether it has none.
+    /// Whether the list is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The value at this place, counted from 0.
+    /// Returns the element at a zero-based index.
     #[must_use]
     pub fn get(&self, index: usize) -> Option<Value<'a>> {
         match self {
@@ -57,7 +57,7 @@ impl<'a> List<'a> {
         }
     }
 
-    /// The values, in order.
+    /// Iterates over the elements in order.
     pub fn iter(&self) -> impl Iterator<Item = Value<'a>> + '_ {
         (0..self.len()).map_while(|index| self.get(index))
     }

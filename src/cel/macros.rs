@@ -1,9 +1,9 @@
-//! Macros: calls whose arguments are names and expressions rather than values.
+//! Expands macros: calls whose arguments are variable names and unevaluated expressions.
 
 use super::refusal::Refusal;
 use super::tree::{FoldKind, FoldTree, Node, Tree};
 
-/// A macro over values: its name, how many names it binds, and what it makes.
+/// The comprehension macros: name, number of iteration variables, and kind.
 const FOLDS: &[(&str, usize, FoldKind)] = &[
     ("all", 1, FoldKind::All),
     ("all", 2, FoldKind::All),
@@ -21,18 +21,18 @@ const FOLDS: &[(&str, usize, FoldKind)] = &[
     ("transformMapEntry", 2, FoldKind::Entries),
 ];
 
-/// The names of all macros.
+/// Returns the names of all macros.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     let folds = FOLDS.iter().map(|(name, ..)| *name);
     folds.chain(["has", "optMap", "optFlatMap"])
 }
 
-/// Whether a macro may have a filter between its names and its body.
+/// Whether the macro accepts a filter between its variables and its body.
 fn filters(kind: FoldKind) -> bool {
     matches!(kind, FoldKind::List | FoldKind::Map | FoldKind::Entries)
 }
 
-/// A call as it is written.
+/// A parsed call that may be a macro.
 pub(super) struct Called<'s> {
     pub(super) source: &'s str,
     pub(super) at: usize,
@@ -42,7 +42,7 @@ pub(super) struct Called<'s> {
 }
 
 impl Called<'_> {
-    /// The node that the call is: a macro, or a call.
+    /// Returns the expanded macro, or a plain call node if no macro matches.
     pub(super) fn node(self) -> Result<Node, Refusal> {
         match (&self.target, self.name.as_str(), self.arguments.len()) {
             (None, "has", 1) => self.has(),
@@ -69,7 +69,10 @@ impl Called<'_> {
             Some((_, Node::Field(operand, field))) => Ok(Node::Has(operand, field)),
             found => {
                 let at = found.map_or(self.at, |(at, _)| at);
-                self.refuse(at, "`has` takes a field, as in `has(object.spec.mode)`")
+                self.refuse(
+                    at,
+                    "`has` requires a field selection, such as `has(object.spec.mode)`",
+                )
             }
         }
     }
@@ -83,7 +86,10 @@ impl Called<'_> {
                 body: Box::new(body),
                 flat,
             }),
-            _ => self.refuse(self.at, "an optional, a name and an expression are needed"),
+            _ => self.refuse(
+                self.at,
+                "macro requires an optional receiver, a variable name and an expression",
+            ),
         }
     }
 
@@ -91,7 +97,7 @@ impl Called<'_> {
         let first = self.variable(0)?;
         let second = (names == 2).then(|| self.variable(1)).transpose()?;
         if second.as_ref() == Some(&first) {
-            return self.refuse(self.at, format!("`{first}` names two things"));
+            return self.refuse(self.at, format!("duplicate iteration variable `{first}`"));
         }
         let body = self.arguments.pop();
         let filter = (self.arguments.len() > names)
@@ -106,18 +112,24 @@ impl Called<'_> {
                 filter,
                 body,
             }))),
-            _ => self.refuse(self.at, "values, a name and an expression are needed"),
+            _ => self.refuse(
+                self.at,
+                "macro requires a list or map, a variable name and an expression",
+            ),
         }
     }
 
-    /// The argument that is the name of a variable.
+    /// Returns the argument at `index`, which must be a simple identifier.
     fn variable(&self, index: usize) -> Result<String, Refusal> {
         match self.arguments.get(index).map(|tree| (&tree.node, tree.at)) {
             Some((Node::Name(name), _)) if !name.starts_with('.') => Ok(name.clone()),
             found => {
                 let at = found.map_or(self.at, |(_, at)| at);
                 let name = &self.name;
-                self.refuse(at, format!("`{name}` takes the name of a variable here"))
+                self.refuse(
+                    at,
+                    format!("this argument of `{name}` must be a variable name"),
+                )
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Maps: objects, made by an expression, or seen through a view.
+//! CEL maps: borrowed from JSON, built by an expression, or backed by a lazy view.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -9,29 +9,29 @@ use super::value::Value;
 /// A map.
 #[derive(Clone)]
 pub enum Map<'a> {
-    /// An object.
+    /// Borrowed from a JSON object.
     Json(&'a serde_json::Map<String, serde_json::Value>),
-    /// Made by an expression, by key.
+    /// Built by an expression; sorted by key.
     Built(Arc<[(Key<'a>, Value<'a>)]>),
-    /// Seen through a view.
+    /// Backed by a lazy view.
     View(&'a (dyn Fields + 'a)),
 }
 
-/// A record that makes its values only when they are asked for.
+/// A record whose field values are created on access.
 pub trait Fields: Send + Sync {
-    /// The names of the fields that are there, in order.
+    /// Returns the names of the fields that are present, in order.
     fn names(&self) -> Vec<&str>;
 
-    /// A field; `None` when it is not there.
+    /// Returns a field, or `None` if it is absent.
     fn get(&self, name: &str) -> Option<Value<'_>>;
 }
 
-/// The key of a map: a bool, a whole number or a text. Other values are no keys.
+/// A map key: a bool, int, uint or string.
 #[derive(Debug, Clone)]
 pub struct Key<'a>(Value<'a>);
 
 impl<'a> Key<'a> {
-    /// The key that a value is; `None` for what cannot be one.
+    /// Wraps `value`, or returns `None` if its type cannot be a key.
     #[must_use]
     pub fn of(value: Value<'a>) -> Option<Self> {
         matches!(
@@ -41,20 +41,19 @@ impl<'a> Key<'a> {
         .then_some(Self(value))
     }
 
-    /// The value that the key is.
+    /// Returns the key as a value.
     #[must_use]
     pub fn value(&self) -> &Value<'a> {
         &self.0
     }
 
-    /// How two keys are ordered; whole numbers by what they count, with a sign or without.
+    /// Compares two keys. Ints and uints compare by numeric value.
     #[must_use]
     pub fn order(&self, other: &Value<'_>) -> Ordering {
         order(&self.0, other)
     }
 }
 
-/// How two values that can be keys are ordered.
 fn order(a: &Value<'_>, b: &Value<'_>) -> Ordering {
     match (a, b) {
         (Value::String(a), Value::String(b)) => (**a).cmp(&**b),
@@ -70,7 +69,7 @@ fn whole(value: &Value<'_>) -> Option<i128> {
     match value {
         Value::Int(number) => Some(i128::from(*number)),
         Value::Uint(number) => Some(i128::from(*number)),
-        // A double that is a whole number finds the key that is the same number.
+        // A double with an integral value matches the numerically equal key.
         #[expect(clippy::cast_possible_truncation, reason = "the bounds are checked")]
         Value::Double(number) if number.fract() == 0.0 && number.abs() < 1e30 => {
             Some(*number as i128)
@@ -89,7 +88,7 @@ fn rank(value: &Value<'_>) -> u8 {
 }
 
 impl<'a> Map<'a> {
-    /// A map of these entries, of which the last counts where a key is there twice.
+    /// Builds a map. If a key is repeated, the last entry wins.
     #[must_use]
     pub fn latest(mut entries: Vec<(Key<'a>, Value<'a>)>) -> Self {
         entries.reverse();
@@ -98,10 +97,11 @@ impl<'a> Map<'a> {
         Self::Built(entries.into())
     }
 
-    /// A map of these entries.
+    /// Builds a map with unique keys.
     ///
     /// # Errors
-    /// The key that is there twice.
+    ///
+    /// Returns the duplicate key.
     pub fn build(mut entries: Vec<(Key<'a>, Value<'a>)>) -> Result<Self, Key<'a>> {
         entries.sort_by(|a, b| a.0.order(&b.0.0));
         let twice = entries
@@ -113,7 +113,7 @@ impl<'a> Map<'a> {
         }
     }
 
-    /// How many entries it has.
+    /// Returns the number of entries.
     #[must_use]
     pub fn len(&self) -> usize {
         match self {
@@ -123,13 +123,13 @@ impl<'a> Map<'a> {
         }
     }
 
-    /// Whether it has none.
+    /// Whether the map is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The value of a field.
+    /// Returns the value of a field.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<Value<'a>> {
         match self {
@@ -139,7 +139,7 @@ impl<'a> Map<'a> {
         }
     }
 
-    /// The value of a key.
+    /// Returns the value for a key.
     #[must_use]
     pub fn get(&self, key: &Value<'_>) -> Option<Value<'a>> {
         match (self, key) {
@@ -153,7 +153,8 @@ impl<'a> Map<'a> {
         }
     }
 
-    /// The keys, in order. None is made before it is asked for: whoever stops early has paid for no more.
+    /// Iterates over the keys in order. Keys are created lazily, because a caller that stops early
+    /// has not been charged for the rest.
     #[must_use]
     pub fn keys(&self) -> Box<dyn Iterator<Item = Value<'a>> + '_> {
         match self {
@@ -163,7 +164,7 @@ impl<'a> Map<'a> {
         }
     }
 
-    /// The entries, by key.
+    /// Iterates over the entries in key order.
     pub fn entries(&self) -> impl Iterator<Item = (Value<'a>, Value<'a>)> + '_ {
         self.keys()
             .filter_map(|key| self.get(&key).map(|value| (key, value)))
@@ -182,7 +183,7 @@ mod tests {
 
     use super::*;
 
-    /// Counts the fields that it is asked for.
+    /// Counts field accesses.
     struct Counting(AtomicUsize);
 
     impl Fields for Counting {

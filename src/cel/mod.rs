@@ -1,11 +1,12 @@
-//! Expressions in CEL as Kubernetes has it: what a rule is written in.
+//! The Kubernetes dialect of CEL, in which policy rules are written.
 //!
-//! `parse` turns text into a tree, `check` the tree into a program whose names, types and functions are
-//! resolved, and `evaluate` runs the program over values that borrow the objects they come from.
+//! `parse` turns source text into an AST, `check` turns the AST into a program with resolved names,
+//! types and functions, and `evaluate` runs the program over values that borrow from their source
+//! objects.
 
 #![expect(
     clippy::wildcard_enum_match_arm,
-    reason = "an operation takes the types that it names and refuses every other value"
+    reason = "an operation matches the types it supports and rejects every other value"
 )]
 
 mod budget;

@@ -1,4 +1,4 @@
-//! When values are equal, and which comes first. Numbers are compared by what they count, whatever their types.
+//! Equality and ordering of values. Numbers compare by numeric value across types.
 
 use std::cmp::Ordering;
 
@@ -7,7 +7,7 @@ use super::list::List;
 use super::map::Map;
 use super::value::Value;
 
-/// Whether two values are equal. Values of different types are not, save numbers.
+/// Whether two values are equal. Values of different types are unequal, except for numbers.
 pub(super) fn equal(a: &Value<'_>, b: &Value<'_>, budget: &mut Budget) -> Result<bool, Failure> {
     budget.charge(1)?;
     Ok(match (a, b) {
@@ -60,8 +60,7 @@ fn maps(a: &Map<'_>, b: &Map<'_>, budget: &mut Budget) -> Result<bool, Failure> 
     Ok(true)
 }
 
-/// Which of two values comes first; `None` where none does: a number that is none, or values of
-/// types that have no order between them.
+/// Compares two values. Returns `None` for NaN and for types that are not mutually ordered.
 pub(super) fn compare(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
     match (a, b) {
         (Value::Bool(a), Value::Bool(b)) => Some(a.cmp(b)),
@@ -73,7 +72,7 @@ pub(super) fn compare(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
     }
 }
 
-/// The order of two numbers; beside a double, a whole number is the double nearest to it.
+/// Compares two numbers. An integer compared with a double is converted to the nearest double.
 fn numbers(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
     match (a, b) {
         (Value::Double(_), _) | (_, Value::Double(_)) => double(a)?.partial_cmp(&double(b)?),
@@ -89,7 +88,10 @@ fn whole(value: &Value<'_>) -> Option<i128> {
     }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "the nearest is meant")]
+#[expect(
+    clippy::cast_precision_loss,
+    reason = "rounding to the nearest double is intended"
+)]
 fn double(value: &Value<'_>) -> Option<f64> {
     match value {
         Value::Double(number) => Some(*number),

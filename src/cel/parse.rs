@@ -1,4 +1,5 @@
-//! From text to a tree. The only door to the crate `cel`, whose parser reads the text.
+//! Parses source text into an AST. This is the only module that uses the `cel` crate, and only for
+//! its parser.
 
 use std::sync::OnceLock;
 
@@ -14,7 +15,8 @@ use super::value::{Text, Value};
 /// Parses an expression.
 ///
 /// # Errors
-/// What is wrong with it, and where.
+///
+/// Returns the first syntax error, with its location.
 pub(super) fn parse(source: &str) -> Result<Tree, Refusal> {
     static SYNTAX: OnceLock<Env> = OnceLock::new();
     bear(source)?;
@@ -34,53 +36,50 @@ pub(super) fn parse(source: &str) -> Result<Tree, Refusal> {
     reader.tree(&expression, 0)
 }
 
-/// Where each character begins: the parser counts characters.
+/// Returns the byte offset of each character, because the parser reports character offsets.
 fn offsets(source: &str) -> Vec<usize> {
     let starts = source.char_indices().map(|(at, _)| at);
     starts.chain([source.len()]).collect()
 }
 
-/// The first of the parser's errors, in fewer words.
+/// Converts the parser's first error into a shorter one.
 fn syntax(source: &str, errors: &cel::ParseErrors) -> Refusal {
     let Some(first) = errors.errors.first() else {
-        return Refusal::at(source, 0, "it is no expression");
+        return Refusal::at(source, 0, "invalid expression");
     };
     let (line, column) = first.pos;
     if first.msg.contains("ecursion limit") {
         return Refusal::at(
             source,
             0,
-            format!("brackets are nested deeper than {BRACKETS}"),
+            format!("brackets exceed the maximum nesting depth of {BRACKETS}"),
         );
     }
     let place = |number: isize| usize::try_from(number).unwrap_or(1);
     Refusal::at_line(source, place(line), place(column), plainly(&first.msg))
 }
 
-/// What the parser says of a place, and what we say.
+/// Prefixes of parser messages, each with the text that we report after the offending token.
 const SAYINGS: &[(&str, &str)] = &[
-    ("mismatched input ", "does not belong here"),
-    ("extraneous input ", "does not belong here"),
-    ("no viable alternative at input ", "does not belong here"),
-    (
-        "token recognition error at: ",
-        "is no part of any expression",
-    ),
+    ("mismatched input ", "is unexpected here"),
+    ("extraneous input ", "is unexpected here"),
+    ("no viable alternative at input ", "is unexpected here"),
+    ("token recognition error at: ", "is not a valid token"),
 ];
 
-/// What the parser says, in our words.
+/// Rewords a parser message.
 fn plainly(message: &str) -> String {
     let text = message.trim_start_matches("Syntax error: ");
     let said = SAYINGS
         .iter()
         .find_map(|(saying, ours)| Some((text.strip_prefix(saying)?, ours)));
     let Some((rest, ours)) = said else {
-        return text.replace("'<EOF>'", "the end");
+        return text.replace("'<EOF>'", "end of expression");
     };
     let found = rest.split(" expecting ").next().unwrap_or(rest);
     let found = found.trim_matches('\'');
     if found == "<EOF>" {
-        return "the expression ends before it is complete".to_owned();
+        return "unexpected end of expression".to_owned();
     }
     format!("`{found}` {ours}")
 }
@@ -93,7 +92,7 @@ struct Reader<'s> {
 }
 
 impl Reader<'_> {
-    /// Where the token of an expression stands.
+    /// Returns the span of an expression's own token.
     fn token(&self, id: u64) -> Span {
         let (start, last) = self.places.offset_for(id).unwrap_or_default();
         let byte = |at: u32| {
@@ -113,7 +112,10 @@ impl Reader<'_> {
     fn tree(&self, expression: &IdedExpr, depth: usize) -> Result<Tree, Refusal> {
         let token = self.token(expression.id);
         if depth >= NESTING {
-            return self.refuse(token.start, format!("nested deeper than {NESTING}"));
+            return self.refuse(
+                token.start,
+                format!("expression exceeds the maximum nesting depth of {NESTING}"),
+            );
         }
         let (node, parts) = self.node(expression, token, depth + 1)?;
         Ok(Tree {
@@ -127,7 +129,7 @@ impl Reader<'_> {
         self.tree(expression, depth).map(Box::new)
     }
 
-    /// The node of an expression, and where its parts stand.
+    /// Converts an expression and returns the span of its operands.
     fn node(
         &self,
         expression: &IdedExpr,
@@ -160,18 +162,20 @@ impl Reader<'_> {
                         self.tree(&entry.key, depth)?,
                         self.tree(&entry.value, depth)?,
                     )),
-                    EntryExpr::StructField(_) => self.refuse(token.start, "a map has keys"),
+                    EntryExpr::StructField(_) => {
+                        self.refuse(token.start, "expected a map entry, found a struct field")
+                    }
                 });
                 (Node::Map(entries.collect::<Result<_, Refusal>>()?), token)
             }
             Expr::Struct(message) => (Node::Message(message.type_name.clone()), token),
             Expr::Unspecified | Expr::Comprehension(_) => {
-                return self.refuse(token.start, "an expression is missing");
+                return self.refuse(token.start, "expected an expression");
             }
         })
     }
 
-    /// The end of a word that begins at this place or after the space there.
+    /// Returns the end offset of the identifier at `from`, skipping any whitespace before it.
     fn after(&self, from: usize, word: &str) -> usize {
         let rest = self.source.get(from..).unwrap_or_default();
         rest.find(word).map_or(from, |at| {
@@ -202,7 +206,7 @@ impl Reader<'_> {
         Ok((called.node()?, span))
     }
 
-    /// Where the name of a call stands, before its bracket.
+    /// Extends the span of a call's opening parenthesis to include the function name.
     fn named(&self, name: &str, token: Span) -> Span {
         let before = self.source.get(..token.start).unwrap_or_default();
         let start = before.trim_end().strip_suffix(name).map(str::len);
@@ -213,7 +217,8 @@ impl Reader<'_> {
     }
 }
 
-/// The node of an operator that evaluates its operands in its own way; of all others the arguments.
+/// Returns the node for an operator that controls the evaluation of its operands. For any other
+/// name, returns the arguments unchanged.
 fn operator(name: &str, arguments: Vec<Tree>) -> Result<Node, Vec<Tree>> {
     match name {
         operators::LOGICAL_AND => exactly(arguments).map(Node::And),

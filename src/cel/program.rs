@@ -1,4 +1,4 @@
-//! An expression, checked: every name is a place, every call a function.
+//! A type-checked expression, with variables resolved to slots and calls resolved to functions.
 
 use super::functions::Function;
 use super::refusal::Span;
@@ -6,85 +6,85 @@ use super::tree::FoldKind;
 use super::types::Type;
 use super::value::{Text, Value};
 
-/// An expression that can be evaluated any number of times, from any thread.
+/// A compiled expression. It can be evaluated any number of times, from any thread.
 #[derive(Debug)]
 pub struct Program {
     pub(super) source: String,
     pub(super) step: Step,
     pub(super) output: Type,
     pub(super) reads: Vec<usize>,
-    /// How deep it is nested, counting the variables it reads.
+    /// Nesting depth, including the definitions of the variables it reads.
     pub(super) nesting: usize,
 }
 
 impl Program {
-    /// The expression as it was written.
+    /// Returns the source text.
     #[must_use]
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// The type of what it gives.
+    /// Returns the result type.
     #[must_use]
     pub fn output(&self) -> &Type {
         &self.output
     }
 
-    /// Whether it reads the variable of this slot.
+    /// Whether the program reads the variable in `slot`.
     #[must_use]
     pub fn reads(&self, slot: usize) -> bool {
         self.reads.contains(&slot)
     }
 }
 
-/// A part of a program, and where it stands.
+/// A node of a program, with its source span.
 #[derive(Debug)]
 pub(super) struct Step {
     pub(super) code: Code,
     pub(super) span: Span,
 }
 
-/// What a part does.
+/// The operation that a node performs.
 #[derive(Debug)]
 pub(super) enum Code {
-    /// A value that does not depend on anything.
+    /// A constant.
     Constant(Value<'static>),
     /// A declared variable, by slot.
     Global(usize),
-    /// A variable of a fold, counted from the outermost.
+    /// A variable bound by a macro, indexed from the outermost.
     Local(usize),
-    /// A field.
+    /// `operand.field`.
     Field(Box<Step>, Text<'static>),
-    /// A field that may not be there.
+    /// `operand.?field`.
     OptionalField(Box<Step>, Text<'static>),
-    /// Whether a field is there.
+    /// `has(operand.field)`.
     Has(Box<Step>, Text<'static>),
-    /// A value of a list or map; `true` for one that may not be there.
+    /// `operand[key]`, or `operand[?key]` if the flag is set.
     Index(Box<[Step; 2]>, bool),
-    /// Whether both hold.
+    /// `a && b`.
     And(Box<[Step; 2]>),
-    /// Whether one holds.
+    /// `a || b`.
     Or(Box<[Step; 2]>),
-    /// One or the other.
+    /// `a ? b : c`.
     Choice(Box<[Step; 3]>),
-    /// A call.
+    /// A function call.
     Call(&'static str, &'static Function, Vec<Step>),
-    /// A list.
+    /// A list literal. The flag marks optional elements.
     List(Vec<(bool, Step)>),
-    /// A map.
+    /// A map literal. The flag marks optional entries.
     Map(Vec<(bool, Step, Step)>),
-    /// A macro over values.
+    /// A comprehension.
     Fold(Box<Fold>),
-    /// What an optional holds, put through an expression; `true` where that gives an optional itself.
+    /// `optMap`, or `optFlatMap` if the flag is set.
     Inside(Box<[Step; 2]>, bool),
 }
 
-/// A macro over values.
+/// A type-checked comprehension.
 #[derive(Debug)]
 pub(super) struct Fold {
     pub(super) kind: FoldKind,
     pub(super) range: Step,
-    /// Whether keys or places and values are named, not one of them alone.
+    /// Whether two iteration variables are bound: the key or index, and the value.
     pub(super) pairs: bool,
     pub(super) filter: Option<Step>,
     pub(super) body: Step,

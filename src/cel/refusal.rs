@@ -1,8 +1,8 @@
-//! Why an expression does not compile, and where.
+//! Compile errors and their source locations.
 
 use std::fmt;
 
-/// A part of an expression, in bytes from its start.
+/// A byte range in the source of an expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct Span {
     pub(super) start: usize,
@@ -10,7 +10,7 @@ pub(super) struct Span {
 }
 
 impl Span {
-    /// From the start of the first to the end of the last.
+    /// Returns the smallest span that covers both.
     pub(super) fn around(self, other: Self) -> Self {
         Self {
             start: self.start.min(other.start),
@@ -19,21 +19,21 @@ impl Span {
     }
 }
 
-/// An expression that does not compile.
+/// A syntax or type error in an expression.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
-    /// What is wrong, a phrase.
+    /// Description of the error.
     pub message: String,
-    /// The line, counted from 1.
+    /// Line number, starting at 1.
     pub line: usize,
-    /// The column, counted in characters from 1.
+    /// Column in characters, starting at 1.
     pub column: usize,
     /// The text of that line.
     pub source: String,
 }
 
 impl Refusal {
-    /// What is wrong at a place of an expression.
+    /// Creates an error at a byte offset of `source`.
     pub(super) fn at(source: &str, offset: usize, message: impl Into<String>) -> Self {
         let before = source.get(..offset).unwrap_or(source);
         let start = before.rfind('\n').map_or(0, |at| at + 1);
@@ -46,7 +46,7 @@ impl Refusal {
         }
     }
 
-    /// What is wrong at a line and a column, both counted from 1.
+    /// Creates an error at a line and column, both starting at 1.
     pub(super) fn at_line(source: &str, line: usize, column: usize, message: String) -> Self {
         let text = source.lines().nth(line.saturating_sub(1));
         Self {
@@ -58,7 +58,7 @@ impl Refusal {
     }
 }
 
-/// How much of a line is shown on each side of the place.
+/// Number of characters shown on each side of the error location.
 const SHOWN: usize = 60;
 
 impl fmt::Display for Refusal {
@@ -79,7 +79,7 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// `; did you mean …?` with the known name that is nearest, if one is near.
+/// Returns `; did you mean …?` with the closest known name, or an empty string if none is close.
 pub(super) fn nearest<'n>(name: &str, known: impl IntoIterator<Item = &'n str>) -> String {
     let near = |other: &&str| {
         let (distance, length) = (strsim::osa_distance(name, other), name.chars().count());
@@ -98,10 +98,10 @@ mod tests {
 
     #[test]
     fn a_refusal_points_at_its_place() {
-        let refusal = Refusal::at("a &&\n  'ä' + $", 14, "what is `$`");
+        let refusal = Refusal::at("a &&\n  'ä' + $", 14, "unexpected `$`");
         assert_eq!(
             refusal.to_string(),
-            "line 2, column 9: what is `$`\n      'ä' + $\n            ^"
+            "line 2, column 9: unexpected `$`\n      'ä' + $\n            ^"
         );
     }
 

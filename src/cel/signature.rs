@@ -1,4 +1,4 @@
-//! How functions are called, read from the tables, and types, read from words.
+//! Parses the overload signatures in the function tables, and type expressions.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -6,33 +6,33 @@ use std::sync::OnceLock;
 use super::functions::{Function, LIBRARIES};
 use super::types::Type;
 
-/// One way to call a function.
+/// One overload of a function.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Signature {
-    /// Whether it is called on its first value, as in `'a'.size()`.
+    /// Whether it is a member overload, called on a receiver as in `'a'.size()`.
     pub(super) member: bool,
-    /// The types it takes.
+    /// Parameter types, including the receiver.
     pub(super) takes: Vec<Type>,
-    /// The type it gives.
+    /// Result type.
     pub(super) gives: Type,
-    /// As the table has it.
+    /// The signature as written in the function table.
     pub(super) text: &'static str,
 }
 
-/// A function with all ways to call it.
+/// A function with all of its overloads.
 pub(super) struct Entry {
     pub(super) function: &'static Function,
     pub(super) signatures: Vec<Signature>,
 }
 
-/// The function of this name.
+/// Looks up a function by name.
 pub(super) fn find(name: &str) -> Option<(&'static str, &'static Entry)> {
     table()
         .get_key_value(name)
         .map(|(name, entry)| (*name, entry))
 }
 
-/// The names of all functions.
+/// Returns the names of all functions.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     table().keys().copied()
 }
@@ -60,7 +60,7 @@ fn entry(function: &'static Function) -> Option<(&'static str, Entry)> {
     ))
 }
 
-/// Reads `<string>.charAt(int) -> string` or `optional.of(T) -> optional(T)`.
+/// Parses a signature such as `<string>.charAt(int) -> string` or `optional.of(T) -> optional(T)`.
 fn signature(text: &'static str) -> Option<(&'static str, Signature)> {
     let (call, gives) = text.rsplit_once(" -> ")?;
     let (target, rest) = match call.strip_prefix('<') {
@@ -79,7 +79,8 @@ fn signature(text: &'static str) -> Option<(&'static str, Signature)> {
     Some((name, signature))
 }
 
-/// The type that a word such as `list(string)` is; `records` are known by their names.
+/// Parses a type expression such as `list(string)`. Record types are looked up by name in
+/// `records`.
 pub(super) fn kind(word: &str, records: &[Type]) -> Option<Type> {
     if let Some((name, inner)) = word.strip_suffix(')').and_then(|it| it.split_once('(')) {
         let of: Vec<Type> = parts(inner)
@@ -111,7 +112,7 @@ pub(super) fn kind(word: &str, records: &[Type]) -> Option<Type> {
         .or_else(parameter)
 }
 
-/// Splits at the commas that stand in no bracket.
+/// Splits at commas outside parentheses.
 fn parts(text: &str) -> Vec<&str> {
     let mut depth = 0_usize;
     let split = text.split(|c: char| {
@@ -125,7 +126,7 @@ fn parts(text: &str) -> Vec<&str> {
     split.map(str::trim).filter(|it| !it.is_empty()).collect()
 }
 
-/// Types that are one word.
+/// Types without parameters, by name.
 const PLAIN: &[(&str, Type)] = &[
     ("dyn", Type::Dyn),
     ("null", Type::Null),
@@ -145,7 +146,7 @@ const PLAIN: &[(&str, Type)] = &[
     ("Format", Type::Opaque("kubernetes.NamedFormat")),
 ];
 
-/// The sign of an operator.
+/// Returns the symbol of an operator, or `None` for an ordinary function.
 pub(super) fn sign(name: &str) -> Option<&str> {
     if name == "@in" {
         return Some("in");
@@ -154,7 +155,7 @@ pub(super) fn sign(name: &str) -> Option<&str> {
     (name.contains('_') && !sign.contains(char::is_alphabetic)).then_some(sign)
 }
 
-/// A call with values of these types, as it would be written.
+/// Formats a call with the given argument types in source syntax.
 pub(super) fn called<T: AsRef<str>>(name: &str, types: &[T]) -> String {
     let types: Vec<&str> = types.iter().map(AsRef::as_ref).collect();
     match (sign(name), types.as_slice()) {
@@ -164,7 +165,7 @@ pub(super) fn called<T: AsRef<str>>(name: &str, types: &[T]) -> String {
     }
 }
 
-/// The types that an expression may name, as in `type(x) == int`, and what each is called at run time.
+/// Resolves a type identifier, as in `type(x) == int`, to its runtime name and its type.
 pub(super) fn named_type(name: &str) -> Option<(&'static str, Type)> {
     let dynamic = || Box::new(Type::Dyn);
     let found = match name {
@@ -212,7 +213,7 @@ mod tests {
                 assert!(names.iter().all(|name| *name == names[0]), "{names:?}");
                 let (_, found) = find(names[0]).unwrap();
                 let same = found.function.signatures == function.signatures;
-                assert!(same, "{library}: `{}` has two rows", names[0]);
+                assert!(same, "{library}: `{}` is declared twice", names[0]);
             }
         }
     }

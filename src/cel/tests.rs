@@ -1,9 +1,9 @@
-//! Whole expressions at the edges of the language: what is refused, what errs, and what is paid for.
+//! End-to-end tests of edge cases: compile errors, runtime errors and cost.
 
 use super::functions::LIBRARIES;
 use super::{Answer, Budget, Declared, Environment, Failure, Fields, Map, Scope, Shape, Value};
 
-/// A record of one field, and the scope in which it is `pod`.
+/// A record with one field, and the scope that binds it to `pod`.
 struct Pod;
 
 impl Fields for Pod {
@@ -45,7 +45,7 @@ fn holds(expression: &str, budget: &mut Budget) -> Result<bool, Failure> {
     Ok(matches!(value, Value::Bool(true)))
 }
 
-/// How many steps an expression takes that holds.
+/// Returns the cost of an expression that evaluates to true.
 fn cost(expression: &str) -> u64 {
     let mut budget = Budget::new(STEPS);
     assert_eq!(holds(expression, &mut budget), Ok(true), "{expression}");
@@ -86,21 +86,27 @@ fn a_value_of_one_type_is_not_taken_for_one_of_another() {
             "compareTo(kubernetes.Semver, kubernetes.Quantity)",
         ),
     ] {
-        assert_eq!(error(expression), format!("there is no `{call}`"));
+        assert_eq!(
+            error(expression),
+            format!("no matching overload for `{call}`")
+        );
     }
 }
 
 #[test]
 fn what_is_known_to_be_wrong_does_not_compile() {
     for (expression, why) in [
-        ("Object{a: 1}", "`Object{…}` makes a change"),
-        ("JSONPatch{op: 'add'}", "`JSONPatch{…}` makes a change"),
-        ("{'a': 1}.sortBy(k, k)", "where a list is needed"),
-        ("optional.of(1).optFlatMap(x, x)", "an optional is needed"),
-        ("[1].all(x, x, true)", "`x` names two things"),
-        ("'a'.frobnicate()", "there is no function `frobnicate`"),
+        ("Object{a: 1}", "`Object{…}` is for mutations"),
+        ("JSONPatch{op: 'add'}", "`JSONPatch{…}` is for mutations"),
+        ("{'a': 1}.sortBy(k, k)", "expected a list, found"),
+        (
+            "optional.of(1).optFlatMap(x, x)",
+            "expected an optional, found",
+        ),
+        ("[1].all(x, x, true)", "duplicate iteration variable `x`"),
+        ("'a'.frobnicate()", "undeclared function `frobnicate`"),
         ("duration(90)", "90 is not a duration"),
-        ("pod + 1", "there is no `Pod + int`"),
+        ("pod + 1", "no matching overload for `Pod + int`"),
     ] {
         let message = environment().compile(expression).unwrap_err().message;
         assert!(message.contains(why), "{expression}: {message}");
@@ -110,12 +116,18 @@ fn what_is_known_to_be_wrong_does_not_compile() {
 #[test]
 fn what_turns_out_wrong_as_it_runs_errs() {
     for (expression, why) in [
-        ("optional.of(1).optFlatMap(x, dyn(x))", "not an optional"),
-        ("[?dyn(1)]", "this is int, not an optional"),
-        ("has(dyn([1]).a)", "this is list, which has no fields"),
-        ("dyn([1])[?0.5]", "list is not looked up by double"),
-        ("dyn(1)[?[1]]", "int is not looked up by list"),
-        (r"'%s'.format([[[b'\xff']]])", "the bytes are no UTF-8"),
+        (
+            "optional.of(1).optFlatMap(x, dyn(x))",
+            "expected an optional, found",
+        ),
+        ("[?dyn(1)]", "expected an optional, found int"),
+        (
+            "has(dyn([1]).a)",
+            "type list does not support field selection",
+        ),
+        ("dyn([1])[?0.5]", "cannot index list with double"),
+        ("dyn(1)[?[1]]", "cannot index int with list"),
+        (r"'%s'.format([[[b'\xff']]])", "bytes are not valid UTF-8"),
     ] {
         let message = error(expression);
         assert!(message.contains(why), "{expression}: {message}");

@@ -1,24 +1,24 @@
-//! What an expression says, before its names and types are known. Macros are nodes of their own.
+//! The AST, before name resolution and type checking. Macros have their own nodes.
 
 use super::refusal::Span;
 use super::value::Value;
 
-/// A part of an expression.
+/// An expression with its source location.
 #[derive(Debug, Clone)]
 pub(super) struct Tree {
     pub(super) node: Node,
-    /// Where it stands.
+    /// Span of the entire expression.
     pub(super) span: Span,
-    /// Where a caret points: the operator of an operation, the bracket of a call.
+    /// Offset that error carets point at: the operator, or the parenthesis of a call.
     pub(super) at: usize,
 }
 
-/// What it is.
+/// Kind and operands of an expression.
 #[derive(Debug, Clone)]
 pub(super) enum Node {
-    /// A value as it is written.
+    /// A literal.
     Literal(Value<'static>),
-    /// A name; one that begins with a dot is not looked for among the names of folds.
+    /// An identifier. With a leading dot it is not resolved against iteration variables.
     Name(String),
     /// `operand.field`.
     Field(Box<Tree>, String),
@@ -34,17 +34,17 @@ pub(super) enum Node {
     Or(Box<[Tree; 2]>),
     /// `a ? b : c`.
     Choice(Box<[Tree; 3]>),
-    /// A call, an operator's too: on what, of what, with what.
+    /// A function or operator call: receiver, name and arguments.
     Call(Option<Box<Tree>>, String, Vec<Tree>),
-    /// A list; `true` for what is left out when it is not there.
+    /// A list literal. The flag marks optional elements, which are omitted when empty.
     List(Vec<(bool, Tree)>),
-    /// A map; `true` as in a list.
+    /// A map literal. The flag marks optional entries, which are omitted when empty.
     Map(Vec<(bool, Tree, Tree)>),
     /// `Name{…}`.
     Message(String),
-    /// A macro over the values of a list or map.
+    /// A comprehension over a list or map.
     Fold(Box<FoldTree>),
-    /// `optional.optMap(name, body)` or, where it gives an optional, `optFlatMap`.
+    /// `optional.optMap(name, body)`, or `optFlatMap` if `flat` is set.
     Inside {
         optional: Box<Tree>,
         name: String,
@@ -53,7 +53,7 @@ pub(super) enum Node {
     },
 }
 
-/// A macro over the values of a list or map.
+/// A comprehension over a list or map.
 #[derive(Debug, Clone)]
 pub(super) struct FoldTree {
     pub(super) kind: FoldKind,
@@ -64,23 +64,23 @@ pub(super) struct FoldTree {
     pub(super) body: Tree,
 }
 
-/// What a macro makes of the values.
+/// The result that a comprehension computes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum FoldKind {
-    /// Whether all hold.
+    /// `all`: whether the body is true for every element.
     All,
-    /// Whether one holds.
+    /// `exists`: whether the body is true for at least one element.
     Exists,
-    /// Whether exactly one holds.
+    /// `exists_one`: whether the body is true for exactly one element.
     ExistsOne,
-    /// Those that hold.
+    /// `filter`: the elements for which the body is true.
     Filter,
-    /// A list of what each gives.
+    /// `map` and `transformList`: a list of the body's results.
     List,
-    /// A map from each key to what it gives.
+    /// `transformMap`: a map from each key to the body's result.
     Map,
-    /// A map of the entries that each gives.
+    /// `transformMapEntry`: a map of the entries that the body returns.
     Entries,
-    /// The list in the order of what each gives.
+    /// `sortBy`: the list sorted by the body's result.
     Sort,
 }

@@ -1,58 +1,58 @@
-//! Types, and whether one will do where another is asked for.
+//! Static types of expressions.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// The type of an expression, as far as it is known.
+/// The type of an expression, as inferred by the type checker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Type {
-    /// Not known before it runs.
+    /// Not known until runtime.
     Dyn,
     /// `null`.
     Null,
-    /// A truth.
+    /// A boolean.
     Bool,
-    /// A whole number.
+    /// A signed 64-bit integer.
     Int,
-    /// A whole number without a sign.
+    /// An unsigned 64-bit integer.
     Uint,
-    /// Any other number.
+    /// A 64-bit floating-point number.
     Double,
-    /// A text.
+    /// A string.
     String,
     /// Bytes.
     Bytes,
-    /// An instant.
+    /// A timestamp.
     Timestamp,
-    /// A span of time.
+    /// A duration.
     Duration,
-    /// A list.
+    /// A list, with its element type.
     List(Box<Type>),
-    /// A map, by its keys and values.
+    /// A map, with its key and value types.
     Map(Box<Type>, Box<Type>),
-    /// What may be there or not.
+    /// An optional value.
     Optional(Box<Type>),
     /// The type of a type.
     Type(Box<Type>),
-    /// Of one of the Kubernetes libraries.
+    /// An opaque type from one of the Kubernetes libraries.
     Opaque(&'static str),
     /// A record whose fields are declared.
     Record(Arc<Record>),
-    /// What a call decides; a letter in signatures.
+    /// A type parameter, written as a capital letter in signatures and bound per call.
     Param(u32),
 }
 
-/// A record: a name, and fields with their types.
+/// A named record type with typed fields.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Record {
-    /// Its name.
+    /// Type name.
     pub name: &'static str,
-    /// Its fields.
+    /// Field names and types.
     pub fields: Vec<(&'static str, Type)>,
 }
 
 impl Record {
-    /// The type of a field.
+    /// Returns the type of a field.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&Type> {
         let mut fields = self.fields.iter();

@@ -1,24 +1,25 @@
-//! Which types go together: what the letters of a signature stand for in one call.
+//! Type unification: binds the type parameters of a signature for one call.
 
 use super::types::Type;
 
-/// What is known of the types that an expression leaves open.
+/// Bindings of the type variables in an expression.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Unifier {
     bound: Vec<Option<Type>>,
 }
 
-/// How deep types are compared; what lies deeper fits anything, and no letter stands for a type that has any of it.
+/// Maximum depth to which types are compared. Anything deeper matches any type, and a type variable
+/// is never bound to a type that deep.
 const DEEP: usize = 32;
 
 impl Unifier {
-    /// A type that is not known yet.
+    /// Creates an unbound type variable.
     pub(super) fn fresh(&mut self) -> Type {
         self.bound.push(None);
         Type::Param(u32::try_from(self.bound.len() - 1).unwrap_or(u32::MAX))
     }
 
-    /// The same type with letters of its own.
+    /// Replaces the type parameters in `ty` with fresh type variables, recorded in `substitutions`.
     pub(super) fn instance(&mut self, kind: &Type, letters: &mut Vec<(u32, Type)>) -> Type {
         match kind {
             Type::Param(letter) => {
@@ -41,12 +42,12 @@ impl Unifier {
         }
     }
 
-    /// The type with everything put in that is known; what is left open is `dyn`.
+    /// Substitutes all bound type variables and replaces unbound ones with `dyn`.
     pub(super) fn settle(&self, kind: &Type) -> Type {
         self.replace(kind, DEEP, &|_| Type::Dyn)
     }
 
-    /// The type with everything put in that is known.
+    /// Substitutes all bound type variables and leaves unbound ones in place.
     pub(super) fn known(&self, kind: &Type) -> Type {
         self.replace(kind, DEEP, &Type::Param)
     }
@@ -81,8 +82,8 @@ impl Unifier {
         }
     }
 
-    /// Whether values of these types can be given where those are taken. What it learns is kept only
-    /// when they can.
+    /// Whether each of the `actual` types is assignable to its `expected` type. New bindings are
+    /// retained only on success.
     pub(super) fn accepts(&mut self, given: &[Type], taken: &[Type]) -> bool {
         let mut trial = self.clone();
         let fits = given.len() == taken.len()
@@ -96,7 +97,7 @@ impl Unifier {
         fits
     }
 
-    /// The same of one value.
+    /// Whether `actual` is assignable to `expected`. New bindings are retained only on success.
     pub(super) fn accept(&mut self, given: &Type, taken: &Type) -> bool {
         self.accepts(std::slice::from_ref(given), std::slice::from_ref(taken))
     }
@@ -128,7 +129,8 @@ impl Unifier {
         }
     }
 
-    /// Whether a letter can stand for a type, and whether it stands for one already.
+    /// Tries to bind `var` to `ty`. Returns whether that succeeded, and whether `var` was already
+    /// bound.
     fn substitute(&mut self, kind: &Type, letter: u32, depth: usize) -> (bool, bool) {
         if *kind == Type::Param(letter) {
             return (true, true);
@@ -150,7 +152,7 @@ impl Unifier {
         (true, true)
     }
 
-    /// Whether a type has this letter in it.
+    /// Occurs check: whether `var` appears in `ty`.
     fn mentions(&self, kind: &Type, letter: u32, depth: usize) -> bool {
         let Some(depth) = depth.checked_sub(1) else {
             return true;
@@ -172,7 +174,7 @@ impl Unifier {
         }
     }
 
-    /// The type of values of both types; `dyn` where they have none in common.
+    /// Returns the common type of `a` and `b`, or `dyn` if they have none.
     pub(super) fn join(&mut self, a: &Type, b: &Type) -> Type {
         if self.accept(a, b) {
             let (a, b) = (self.known(a), self.known(b));
@@ -183,7 +185,7 @@ impl Unifier {
     }
 }
 
-/// Whether `null` may stand where this type is asked for.
+/// Whether `null` is assignable to this type.
 fn can_be_null(kind: &Type) -> bool {
     matches!(
         kind,
@@ -196,7 +198,7 @@ fn can_be_null(kind: &Type) -> bool {
     )
 }
 
-/// The one of two types that go together that says less.
+/// Returns the more general of two compatible types.
 fn more_general<'t>(a: &'t Type, b: &'t Type) -> &'t Type {
     if says_no_more(a, b) { a } else { b }
 }

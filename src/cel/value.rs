@@ -1,4 +1,4 @@
-//! Values of expressions. They borrow the object they come from: nothing of it is copied to be read.
+//! Runtime values. They borrow from their source object, so reading a field copies nothing.
 
 use std::fmt;
 use std::ops::Deref;
@@ -9,45 +9,45 @@ use super::instant::Instant;
 use super::list::List;
 use super::map::Map;
 
-/// A value.
+/// A CEL value.
 #[derive(Debug, Clone)]
 pub enum Value<'a> {
     /// `null`.
     Null,
-    /// A truth.
+    /// A boolean.
     Bool(bool),
-    /// A whole number.
+    /// A signed integer.
     Int(i64),
-    /// A whole number that has no sign.
+    /// An unsigned integer.
     Uint(u64),
-    /// Any other number.
+    /// A floating-point number.
     Double(f64),
-    /// A text.
+    /// A string.
     String(Text<'a>),
     /// Bytes.
     Bytes(Arc<[u8]>),
-    /// An instant.
+    /// A timestamp.
     Timestamp(Instant),
-    /// A span of time, in nanoseconds.
+    /// A duration, in nanoseconds.
     Duration(i64),
     /// A list.
     List(List<'a>),
     /// A map or an object.
     Map(Map<'a>),
-    /// What may be there or not.
+    /// An optional value.
     Optional(Option<Arc<Value<'a>>>),
     /// The type of a value, by name.
     Type(&'static str),
-    /// A value of one of the Kubernetes libraries.
+    /// An opaque value from one of the Kubernetes libraries.
     Opaque(Arc<Opaque>),
 }
 
-/// A text, borrowed or shared.
+/// A borrowed or reference-counted string.
 #[derive(Clone)]
 pub enum Text<'a> {
     /// Borrowed.
     Borrowed(&'a str),
-    /// Shared.
+    /// Reference-counted.
     Shared(Arc<str>),
 }
 
@@ -81,24 +81,25 @@ impl From<String> for Text<'_> {
 }
 
 impl<'a> Value<'a> {
-    /// A text.
+    /// Creates a string value.
     pub fn text(text: impl Into<Text<'a>>) -> Self {
         Self::String(text.into())
     }
 
-    /// A list of these values.
+    /// Creates a list value.
     #[must_use]
     pub fn list(items: Vec<Self>) -> Self {
         Self::List(List::Built(items.into()))
     }
 
-    /// An optional that holds this value.
+    /// Wraps this value in an optional.
     #[must_use]
     pub fn some(self) -> Self {
         Self::Optional(Some(Arc::new(self)))
     }
 
-    /// The value of JSON. Whole numbers are `int`, all others `double`, as the API server has them.
+    /// Converts JSON to a value. As in the API server, integers become `int` and all other numbers
+    /// `double`.
     #[must_use]
     pub fn of(json: &'a serde_json::Value) -> Self {
         use serde_json::Value as Json;
@@ -115,7 +116,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The name of its type, as `type(value)` is written.
+    /// Returns the name of the value's type, as `type(value)` reports it.
     #[must_use]
     pub fn type_name(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Calls: which function, whether it takes what it is given, and what is known of the answer.
+//! Checks calls: function lookup, overload resolution and constant folding.
 
 use std::sync::Arc;
 
@@ -14,10 +14,10 @@ use super::super::value::Value;
 use super::names::{dotted, root};
 use super::{Checked, Checker, Typed, callable};
 
-/// A call as it is written: on what, of what, with what.
+/// Receiver, name and arguments of a call.
 type Written<'t> = (Option<&'t Tree>, &'t str, &'t [Tree]);
 
-/// What a call that is worked out beforehand may cost.
+/// Cost limit for constant-folding one call.
 const BEFOREHAND: u64 = 10_000;
 
 impl Checker<'_> {
@@ -57,7 +57,7 @@ impl Checker<'_> {
         })
     }
 
-    /// The function that is called.
+    /// Resolves the called function, trying the qualified name first.
     fn function(&self, tree: &Tree, target: Option<&Tree>, name: &str) -> Result<Found, Refusal> {
         let prefix = target.and_then(dotted);
         let full = prefix.map(|prefix| format!("{}.{name}", prefix.trim_start_matches('.')));
@@ -87,10 +87,10 @@ impl Checker<'_> {
         let near = [nearest(&full, callable()), nearest(name, callable())];
         let near = near.into_iter().find(|near| !near.is_empty());
         let near = near.unwrap_or_default();
-        self.refuse(tree.at, format!("there is no function `{name}`{near}"))
+        self.refuse(tree.at, format!("undeclared function `{name}`{near}"))
     }
 
-    /// The type that a call gives, if the function takes what it is given.
+    /// Returns the result type of the matching overloads, or `dyn` if they disagree.
     fn overload(&mut self, tree: &Tree, found: &Found, given: &[Type]) -> Result<Type, Refusal> {
         let mut gives: Option<Type> = None;
         for signature in &found.entry.signatures {
@@ -116,7 +116,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Refuses a format that is written out where the values that are written out do not go into it.
+    /// Checks a literal format string against the types of a literal argument list.
     fn format(&self, tree: &Tree, format: &Tree, values: &Tree) -> Result<(), Refusal> {
         let (Node::Literal(Value::String(format)), Node::List(_)) = (&format.node, &values.node)
         else {
@@ -127,7 +127,7 @@ impl Checker<'_> {
         checked.or_else(|why| self.refuse(tree.at, why.to_string()))
     }
 
-    /// Why no signature takes these types.
+    /// Builds the error message for a call that matches no overload.
     fn unfit(&self, found: &Found, given: &[Type]) -> String {
         let kinds = given.iter().map(|kind| self.types.settle(kind).to_string());
         let kinds: Vec<String> = kinds.collect();
@@ -139,12 +139,15 @@ impl Checker<'_> {
         let known = found.entry.signatures.iter().map(|it| it.text);
         let known: Vec<&str> = known.take(4).collect();
         if sign(name).is_some() {
-            return format!("there is no `{called}`");
+            return format!("no matching overload for `{called}`");
         }
-        format!("there is no `{called}`; there is `{}`", known.join("`, `"))
+        format!(
+            "no matching overload for `{called}`; candidates include `{}`",
+            known.join("`, `")
+        )
     }
 
-    /// Works out what does not depend on the object.
+    /// Precompiles a literal regular expression and folds a call whose arguments are all constants.
     fn beforehand(
         &self,
         tree: &Tree,
@@ -169,7 +172,7 @@ impl Checker<'_> {
         Ok(Code::Call(found.name, function, steps))
     }
 
-    /// Compiles a pattern that is written out.
+    /// Compiles a regular expression if it is a literal.
     fn pattern(&self, tree: &Tree, step: Option<&mut Step>) -> Result<(), Refusal> {
         let Some(step) = step else { return Ok(()) };
         let Code::Constant(Value::String(text)) = &step.code else {
@@ -186,11 +189,11 @@ impl Checker<'_> {
     }
 }
 
-/// A function that was found.
+/// A resolved function.
 struct Found {
     name: &'static str,
     entry: &'static Entry,
-    /// Whether it is called on a value; otherwise what stands before a dot is part of its name.
+    /// Whether it is called on a receiver. Otherwise any prefix before a dot is part of its name.
     member: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Values as they are written, and lists and maps of them.
+//! Checks scalar, list and map literals.
 
 use super::super::program::{Code, Step};
 use super::super::refusal::Refusal;
@@ -7,7 +7,7 @@ use super::super::types::Type;
 use super::super::value::Value;
 use super::{Checked, Checker, Typed};
 
-/// The type of a value as it is written.
+/// Returns the type of a scalar literal.
 pub(super) fn kind(value: &Value<'_>) -> Type {
     match value {
         Value::Null => Type::Null,
@@ -21,7 +21,7 @@ pub(super) fn kind(value: &Value<'_>) -> Type {
     }
 }
 
-/// The type of a value of a list; one that may not be there is an optional.
+/// Returns the type of a list element as written, so an optional element has an optional type.
 fn listed(((maybe, _), (_, kind)): (&(bool, Tree), &(usize, Type))) -> Type {
     match maybe {
         true => Type::Optional(Box::new(kind.clone())),
@@ -76,7 +76,8 @@ impl Checker<'_> {
         })
     }
 
-    /// A value of a list or map, and its type; what may not be there is written as an optional.
+    /// Checks a list element or map value. For an optional one, returns the type inside the
+    /// optional.
     fn entry(&mut self, maybe: bool, tree: &Tree) -> Result<(Step, Type), Refusal> {
         let typed = self.tree(tree)?;
         if !maybe {
@@ -85,15 +86,13 @@ impl Checker<'_> {
         match self.types.known(&typed.kind) {
             Type::Optional(inner) => Ok((typed.step, *inner)),
             Type::Dyn | Type::Param(_) => Ok((typed.step, Type::Dyn)),
-            kind => self.refuse(
-                tree.at,
-                format!("this is {kind}, where an optional is needed"),
-            ),
+            kind => self.refuse(tree.at, format!("expected an optional, found {kind}")),
         }
     }
 
-    /// The type that all keys have in common; `dyn` for what cannot be a key and errs when it runs. Its own type
-    /// would double that of the map with each further map around it, until no memory holds it.
+    /// Returns the common type of the keys, or `dyn` for a type that cannot be a key and fails at
+    /// runtime. Retaining that type would double the size of the map's type with each enclosing
+    /// map, until memory runs out.
     fn key(&mut self, keys: &[(usize, Type)]) -> Type {
         let joined = self.joined(keys);
         match self.types.known(&joined) {
@@ -102,7 +101,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The type that all have in common.
+    /// Returns the common type of the elements.
     fn joined(&mut self, kinds: &[(usize, Type)]) -> Type {
         let mut kinds = kinds.iter().map(|(_, kind)| kind);
         let Some(first) = kinds.next() else {
@@ -111,7 +110,7 @@ impl Checker<'_> {
         kinds.fold(first.clone(), |joined, kind| self.types.join(&joined, kind))
     }
 
-    /// Refuses a list or map whose values are of different types, as Kubernetes does.
+    /// Rejects list and map literals with mixed element types, as Kubernetes does.
     pub(super) fn literals_are_alike(&self) -> Result<(), Refusal> {
         for values in &self.literals {
             let mut kinds = values
@@ -122,7 +121,7 @@ impl Checker<'_> {
             };
             if let Some((at, kind)) = kinds.find(|(_, kind)| *kind != first) {
                 let message = format!(
-                    "the first value is {first} and this is {kind}; put `dyn(…)` around each to mix types"
+                    "expected {first} like the first element, found {kind}; wrap each element in `dyn(…)` to mix types"
                 );
                 return self.refuse(*at, message);
             }

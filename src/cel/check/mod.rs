@@ -1,4 +1,4 @@
-//! From a tree to a program: finds what every name means, and refuses what could never have a value.
+//! The type checker. Turns an AST into a program: resolves names and rejects ill-typed expressions.
 
 mod calls;
 mod literals;
@@ -14,10 +14,11 @@ use super::tree::{FoldKind, FoldTree, Node, Tree};
 use super::types::Type;
 use super::unify::Unifier;
 
-/// Checks a parsed expression.
+/// Type-checks a parsed expression.
 ///
 /// # Errors
-/// What is wrong with it, and where.
+///
+/// Returns the first error, with its location.
 pub(super) fn check(
     environment: &Environment,
     source: &str,
@@ -47,7 +48,7 @@ pub(super) fn check(
     })
 }
 
-/// A part of the program, with its type as far as it is known.
+/// A program node with its inferred type.
 struct Typed {
     step: Step,
     kind: Type,
@@ -57,18 +58,18 @@ struct Checker<'e> {
     environment: &'e Environment,
     source: &'e str,
     types: Unifier,
-    /// The variables of the folds around, outermost first.
+    /// Variables bound by the enclosing macros, outermost first.
     locals: Vec<(String, Type)>,
-    /// The slots that are read.
+    /// Slots of the declared variables that the expression reads.
     reads: Vec<usize>,
-    /// The types of the values of each list or map that is written out, in the order they stand.
+    /// Offsets and types of the elements of each list or map literal, in source order.
     literals: Vec<Vec<(usize, Type)>>,
-    /// How many parts stand around the one that is checked.
+    /// Number of nodes that enclose the current one.
     depth: usize,
     nesting: usize,
-    /// How many calls of `format` stand around: in them the values of a list may be of different types.
+    /// Number of enclosing `format` calls. Inside one, list literals may mix element types.
     formats: usize,
-    /// The types of the values of the list that was written out last.
+    /// Element types of the most recently checked list literal.
     listed: Vec<Type>,
 }
 
@@ -79,15 +80,16 @@ impl Checker<'_> {
         Err(Refusal::at(self.source, at, message))
     }
 
-    /// Notes that the expression is nested so much deeper here.
+    /// Records a nesting depth of `extra` below the current node and enforces the limit.
     fn reaches(&mut self, more: usize, at: usize) -> Result<(), Refusal> {
         let depth = self.depth + more;
         self.nesting = self.nesting.max(depth);
         if depth <= NESTING {
             return Ok(());
         }
-        let message =
-            format!("nested {depth} deep with the variables that it reads; at most {NESTING}");
+        let message = format!(
+            "expression is nested {depth} levels deep, including the variables it reads; the limit is {NESTING}"
+        );
         self.refuse(at, message)
     }
 
@@ -142,14 +144,14 @@ impl Checker<'_> {
         }
     }
 
-    /// An expression that must be true or false.
+    /// Checks an expression that must be a bool.
     fn truth(&mut self, tree: &Tree) -> Result<Step, Refusal> {
         let typed = self.tree(tree)?;
         if self.types.accept(&typed.kind, &Type::Bool) {
             return Ok(typed.step);
         }
         let kind = self.types.settle(&typed.kind);
-        self.refuse(tree.at, format!("this is {kind}, where bool is needed"))
+        self.refuse(tree.at, format!("expected bool, found {kind}"))
     }
 
     fn truths(&mut self, pair: &[Tree; 2]) -> Result<Box<[Step; 2]>, Refusal> {
@@ -169,7 +171,7 @@ impl Checker<'_> {
             .accepts(&given, &[letter.clone(), letter.clone()])
         {
             let [yes, no] = given.map(|kind| self.types.settle(&kind));
-            let message = format!("one side of the choice is {yes}, the other {no}");
+            let message = format!("conditional branches have different types: {yes} and {no}");
             return self.refuse(tree.at, message);
         }
         Ok(Typed {
@@ -183,14 +185,14 @@ impl Checker<'_> {
 
     fn message(&mut self, tree: &Tree, name: &str) -> Checked {
         let message = if name == "Object" || name == "JSONPatch" {
-            format!("`{name}{{…}}` makes a change, and a rule changes nothing")
+            format!("`{name}{{…}}` is for mutations, which rules do not support")
         } else {
-            format!("there is no message `{name}`")
+            format!("unknown message type `{name}`")
         };
         self.refuse(tree.at, message)
     }
 
-    /// The types that a fold names for each value of a range.
+    /// Returns the types of a comprehension's iteration variables.
     fn ranged(&mut self, range: &Type, pairs: bool, tree: &Tree) -> Result<(Type, Type), Refusal> {
         match (self.types.known(range), pairs) {
             (Type::List(item), false) => Ok((*item, Type::Dyn)),
@@ -198,7 +200,7 @@ impl Checker<'_> {
             (Type::Map(key, value), _) => Ok((*key, *value)),
             (Type::Dyn | Type::Param(_), _) => Ok((Type::Dyn, Type::Dyn)),
             (kind, _) => {
-                let message = format!("this is {kind}, where a list or map is needed");
+                let message = format!("expected a list or map, found {kind}");
                 self.refuse(tree.at, message)
             }
         }
@@ -209,7 +211,7 @@ impl Checker<'_> {
         let pairs = fold.second.is_some();
         let (first, second) = self.ranged(&range.kind, pairs, &fold.range)?;
         if let (FoldKind::Sort, kind @ Type::Map(..)) = (fold.kind, self.types.known(&range.kind)) {
-            let message = format!("this is {kind}, where a list is needed");
+            let message = format!("expected a list, found {kind}");
             return self.refuse(fold.range.at, message);
         }
         let outer = self.locals.len();
@@ -247,7 +249,7 @@ impl Checker<'_> {
         })
     }
 
-    /// The type of what a fold gives.
+    /// Returns the result type of a comprehension.
     fn folded(&mut self, fold: &FoldTree, first: &Type, body: &Type) -> Result<Type, Refusal> {
         let list = |kind: Type| Type::List(Box::new(kind));
         Ok(match fold.kind {
@@ -259,7 +261,7 @@ impl Checker<'_> {
                 Type::Map(key, value) => Type::Map(key, value),
                 Type::Dyn | Type::Param(_) => Type::Map(Box::new(Type::Dyn), Box::new(Type::Dyn)),
                 kind => {
-                    let message = format!("this is {kind}, where a map of entries is needed");
+                    let message = format!("expected a map of entries, found {kind}");
                     return self.refuse(fold.body.at, message);
                 }
             },
@@ -271,7 +273,7 @@ impl Checker<'_> {
                 | Type::Type(_)
                 | Type::Opaque(_)
                 | Type::Record(_)) => {
-                    let message = format!("{kind} has no order to sort by");
+                    let message = format!("cannot sort by {kind}, which is not an ordered type");
                     return self.refuse(fold.body.at, message);
                 }
                 _ => list(first.clone()),
@@ -289,7 +291,7 @@ impl Checker<'_> {
             Type::Optional(inner) => *inner,
             Type::Dyn | Type::Param(_) => Type::Dyn,
             kind => {
-                let message = format!("this is {kind}, where an optional is needed");
+                let message = format!("expected an optional, found {kind}");
                 return self.refuse(optional.at, message);
             }
         };
@@ -300,7 +302,7 @@ impl Checker<'_> {
             (false, kind) => Type::Optional(Box::new(kind)),
             (true, kind @ (Type::Optional(_) | Type::Dyn | Type::Param(_))) => kind,
             (true, kind) => {
-                let message = format!("this is {kind}, where an optional is needed");
+                let message = format!("expected an optional, found {kind}");
                 return self.refuse(body.at, message);
             }
         };
@@ -314,7 +316,7 @@ impl Checker<'_> {
     }
 }
 
-/// The names of everything that can be called.
+/// Returns the names of all functions and macros, excluding operators.
 fn callable() -> impl Iterator<Item = &'static str> {
     let functions = super::signature::names().filter(|name| name.starts_with(char::is_alphabetic));
     functions.chain(macros::names())

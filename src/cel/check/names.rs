@@ -1,4 +1,4 @@
-//! What names mean: variables of folds, declared variables, types.
+//! Resolves identifiers to iteration variables, declared variables and types.
 
 use super::super::program::Code;
 use super::super::refusal::{Refusal, nearest};
@@ -8,40 +8,40 @@ use super::super::types::Type;
 use super::super::value::Value;
 use super::Checker;
 
-/// Names that rules elsewhere have and rules here have not, and why.
+/// Names that other CEL environments provide and firebreak does not, each with its error message.
 const ELSEWHERE: &[(&str, &str)] = &[
     (
         "authorizer",
-        "`authorizer` asks the API server, and a rule reads nothing but what it is given, so that the same case always has the same verdict; `limits.accounts` says who may start chaos",
+        "`authorizer` is not available: it queries the API server, and rules read only their inputs so that verdicts are reproducible; use `limits.accounts` to restrict who may start chaos",
     ),
     (
         "params",
-        "`params` belongs to a ValidatingAdmissionPolicy with a paramKind; write the value into the policy, as a variable",
+        "`params` is only available in a ValidatingAdmissionPolicy with a paramKind; define the value as a policy variable",
     ),
     (
         "self",
-        "`self` belongs to the schema of a CustomResourceDefinition; the object is `object`",
+        "`self` is only available in CRD validation rules; use `object`",
     ),
     (
         "oldSelf",
-        "`oldSelf` belongs to the schema of a CustomResourceDefinition; the object before is `oldObject`",
+        "`oldSelf` is only available in CRD validation rules; use `oldObject`",
     ),
     (
         "math",
-        "the `math` functions are not among those of Kubernetes",
+        "the `math` library is not available in Kubernetes CEL",
     ),
     (
         "base64",
-        "the `base64` functions are not among those of Kubernetes",
+        "the `base64` library is not available in Kubernetes CEL",
     ),
     (
         "cel",
-        "`cel.bind` is not among the macros of Kubernetes; write a variable of the policy",
+        "the `cel.bind` macro is not available in Kubernetes CEL; define a policy variable",
     ),
 ];
 
 impl Checker<'_> {
-    /// What a name means.
+    /// Resolves an identifier.
     pub(super) fn name(&mut self, name: &str, tree: &Tree) -> Result<(Code, Type), Refusal> {
         if let Some(found) = self.local(name) {
             return Ok(found);
@@ -62,7 +62,7 @@ impl Checker<'_> {
         Some((Code::Local(index), kind.clone()))
     }
 
-    /// The declared variable of this name.
+    /// Resolves a declared variable and records that it is read.
     fn variable(&mut self, name: &str, tree: &Tree) -> Result<Option<(Code, Type)>, Refusal> {
         let environment = self.environment;
         let Some(slot) = environment.slot(name) else {
@@ -78,8 +78,8 @@ impl Checker<'_> {
         Ok(Some((Code::Global(slot), variable.kind.clone())))
     }
 
-    /// What a chain of fields such as `variables.owner` or `google.protobuf.Duration` means as one
-    /// name; `None` where it is none.
+    /// Resolves a selection chain such as `variables.owner` or `google.protobuf.Duration` as one
+    /// qualified name. Returns `None` if no such name exists.
     pub(super) fn qualified(&mut self, tree: &Tree) -> Result<Option<(Code, Type)>, Refusal> {
         let Some(name) = dotted(tree) else {
             return Ok(None);
@@ -101,20 +101,20 @@ impl Checker<'_> {
         let declared = declared.map(|variable| variable.name.as_str());
         let locals = self.locals.iter().map(|(name, _)| name.as_str());
         let near = nearest(name, locals.chain(declared));
-        self.refuse(tree.at, format!("there is no variable `{name}`{near}"))
+        self.refuse(tree.at, format!("undeclared variable `{name}`{near}"))
     }
 
-    /// Refuses a field of `variables` that is no variable.
+    /// Reports a field of `variables` that has not been declared yet.
     pub(super) fn unknown_variable<T>(&self, name: &str, tree: &Tree) -> Result<T, Refusal> {
         let declared = self.environment.variables.iter();
         let declared = declared.filter_map(|variable| variable.name.strip_prefix("variables."));
         let near = nearest(name, declared);
-        let message = format!("there is no variable `{name}` before this{near}");
+        let message = format!("variable `{name}` is not declared before this expression{near}");
         self.refuse(tree.at, message)
     }
 }
 
-/// Why a name that rules elsewhere have is not here.
+/// Returns the error message for a name that only other CEL environments provide.
 pub(super) fn elsewhere(name: &str) -> Option<&'static str> {
     let found = ELSEWHERE.iter().find(|(own, _)| *own == name);
     found.map(|(_, why)| *why)
@@ -126,7 +126,7 @@ fn typed(name: &str) -> Option<(Code, Type)> {
     Some((code, Type::Type(Box::new(kind))))
 }
 
-/// The name that a chain of fields spells.
+/// Joins a selection chain into a dotted name.
 pub(super) fn dotted(tree: &Tree) -> Option<String> {
     match &tree.node {
         Node::Name(name) => Some(name.clone()),
@@ -135,7 +135,7 @@ pub(super) fn dotted(tree: &Tree) -> Option<String> {
     }
 }
 
-/// The name that a chain of fields and calls begins with.
+/// Returns the identifier at the start of a chain of selections and calls.
 pub(super) fn root(tree: &Tree) -> Option<&str> {
     let mut tree = tree;
     loop {

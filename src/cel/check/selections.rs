@@ -1,4 +1,4 @@
-//! Fields and indices.
+//! Checks field selection and indexing.
 
 use super::super::program::{Code, Step};
 use super::super::refusal::{Refusal, nearest};
@@ -30,7 +30,7 @@ impl Checker<'_> {
         Ok(typed(tree, Code::Has(operand, text(name)), Type::Bool))
     }
 
-    /// What a field is selected from, and the type of the field.
+    /// Checks a selection and returns its operand and the type of the field.
     fn selected(
         &mut self,
         tree: &Tree,
@@ -50,7 +50,7 @@ impl Checker<'_> {
         Ok((Box::new(operand.step), kind))
     }
 
-    /// The type of a field of a value of this type.
+    /// Returns the type of the field `name` of `ty`.
     fn field_of(&self, tree: &Tree, kind: &Type, name: &str) -> Result<Type, Refusal> {
         match kind {
             Type::Map(_, value) => Ok((**value).clone()),
@@ -63,7 +63,10 @@ impl Checker<'_> {
                 },
                 Ok,
             ),
-            kind => self.refuse(tree.at, format!("{kind} has no fields, so no `{name}`")),
+            kind => self.refuse(
+                tree.at,
+                format!("cannot select `{name}`: type {kind} does not support field selection"),
+            ),
         }
     }
 
@@ -84,11 +87,11 @@ impl Checker<'_> {
             Type::List(item) => (Type::Int, (**item).clone()),
             Type::Map(key, value) => ((**key).clone(), (**value).clone()),
             Type::Dyn | Type::Param(_) => (Type::Dyn, Type::Dyn),
-            kind => return self.refuse(tree.at, format!("{kind} has no values by key or place")),
+            kind => return self.refuse(tree.at, format!("type {kind} does not support indexing")),
         };
         if !self.types.accept(&key.kind, &taken) {
             let (found, taken) = (self.types.settle(&key.kind), self.types.settle(&taken));
-            let message = format!("{inner} is looked up by {taken}, not by {found}");
+            let message = format!("cannot index {inner} with {found}; expected {taken}");
             return self.refuse(tree.at, message);
         }
         let kind = if maybe || was_optional {
@@ -111,7 +114,7 @@ fn typed(tree: &Tree, code: Code, kind: Type) -> Typed {
     }
 }
 
-/// An optional of this type; an optional of an optional is one optional.
+/// Wraps a type in an optional, unless it already is one.
 fn optional(kind: Type) -> Type {
     match kind {
         Type::Optional(_) => kind,

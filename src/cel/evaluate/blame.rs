@@ -1,11 +1,11 @@
-//! Which part of an expression made it false, or made it err.
+//! Finds the subexpression that made an expression false or made it fail.
 
 use super::super::budget::Failure;
 use super::super::program::{Code, Step};
 use super::Run;
 
 impl<'a> Run<'_, 'a> {
-    /// The smallest part that errs, or is false and makes the whole false.
+    /// Returns the smallest subexpression that fails, or that is false and makes `expr` false.
     pub(super) fn blame(&mut self, step: &'a Step) -> &'a Step {
         if self.errs(step) {
             return self.culprit(step);
@@ -33,10 +33,10 @@ impl<'a> Run<'_, 'a> {
         matches!(self.step(step), Err(Failure::Wrong(_)))
     }
 
-    /// The smallest part of an erring one that errs itself.
+    /// Returns the smallest failing subexpression of a failing expression.
     fn culprit(&mut self, step: &'a Step) -> &'a Step {
         let mut parts = match &step.code {
-            // Of the two sides only the one that was taken can be to blame.
+            // Only the branch that was taken can be the cause.
             Code::Choice(parts) => {
                 let [condition, yes, no] = &**parts;
                 let taken = if self.is_false(condition) { no } else { yes };
@@ -52,7 +52,7 @@ impl<'a> Run<'_, 'a> {
     }
 }
 
-/// The parts that are evaluated with the names that the whole is evaluated with.
+/// Returns the children that are evaluated in the same scope as `expr`.
 fn parts(step: &Step) -> Vec<&Step> {
     match &step.code {
         Code::Constant(_) | Code::Global(_) | Code::Local(_) | Code::Choice(_) => Vec::new(),

@@ -1,4 +1,4 @@
-//! Macros over the values of a list or map.
+//! Evaluates comprehensions over lists and maps.
 
 use super::super::budget::{Answer, Failure};
 use super::super::functions::ordered::by_keys;
@@ -7,7 +7,7 @@ use super::super::tree::FoldKind;
 use super::super::value::Value;
 use super::{Run, build, key_of, not};
 
-/// One value of a range: what it is called by, and the value; alone where only one of them is named.
+/// Values of the iteration variables. The second is set only in two-variable comprehensions.
 type Pair<'a> = (Value<'a>, Option<Value<'a>>);
 
 impl<'a> Run<'_, 'a> {
@@ -23,7 +23,7 @@ impl<'a> Run<'_, 'a> {
         }
     }
 
-    /// Goes through a range until `each` says stop, with the names of the fold bound.
+    /// Calls `each` for every element, with the iteration variables bound, until it returns false.
     fn each(
         &mut self,
         fold: &'a Fold,
@@ -68,7 +68,8 @@ impl<'a> Run<'_, 'a> {
         Ok(())
     }
 
-    /// `all` and `exists`: one value that decides hides the errors of the others.
+    /// Evaluates `all` and `exists`. An element that decides the result absorbs errors from the
+    /// others.
     fn quantified(&mut self, fold: &'a Fold, range: &Value<'a>, decisive: bool) -> Answer<'a> {
         let mut error = None;
         let mut decided = false;

@@ -1,4 +1,4 @@
-//! Runs a program. Every step is paid for from the budget; nothing of the object is copied.
+//! The interpreter. Every step is charged to the cost budget, and the input object is never copied.
 
 mod blame;
 mod fold;
@@ -12,36 +12,39 @@ use super::program::{Code, Program, Step};
 use super::signature::called;
 use super::value::Value;
 
-/// What the variables of an environment are worth in one case.
+/// Values of an environment's variables for one evaluation.
 pub trait Scope<'a> {
-    /// The value of the variable of this slot.
+    /// Returns the value of the variable in `slot`.
     ///
     /// # Errors
-    /// Why it has none.
+    ///
+    /// Fails if the value cannot be computed.
     fn variable(&self, slot: usize, budget: &mut Budget) -> Answer<'a>;
 }
 
 impl Program {
-    /// The value of the expression.
+    /// Evaluates the expression.
     ///
     /// # Errors
-    /// Why it has none: it errs on these values, or costs more than the budget has.
+    ///
+    /// Fails on a runtime error, or if the cost limit is exceeded.
     pub fn evaluate<'a>(&'a self, scope: &dyn Scope<'a>, budget: &mut Budget) -> Answer<'a> {
         Run::new(scope, budget).step(&self.step)
     }
 
-    /// The smallest part of an expression that made it false, or made it err.
+    /// Returns the source of the smallest subexpression that made the expression false or made it
+    /// fail.
     pub fn blame<'a>(&'a self, scope: &dyn Scope<'a>, budget: &mut Budget) -> Option<&'a str> {
         let step = Run::new(scope, budget).blame(&self.step);
         self.source.get(step.span.start..step.span.end)
     }
 }
 
-/// An evaluation.
+/// State of one evaluation.
 struct Run<'s, 'a> {
     scope: &'s dyn Scope<'a>,
     budget: &'s mut Budget,
-    /// The variables of the folds around, outermost first.
+    /// Variables bound by the enclosing macros, outermost first.
     locals: Vec<Value<'a>>,
 }
 
@@ -90,7 +93,7 @@ impl<'s, 'a> Run<'s, 'a> {
 
     fn local(&self, index: usize) -> Answer<'a> {
         let value = self.locals.get(index).cloned();
-        value.ok_or_else(|| wrong("a variable is missing"))
+        value.ok_or_else(|| wrong("local variable is not bound"))
     }
 
     fn truth(&mut self, step: &'a Step) -> Result<bool, Failure> {
@@ -100,8 +103,8 @@ impl<'s, 'a> Run<'s, 'a> {
         }
     }
 
-    /// `a && b`, decided by `false`, or `a || b`, decided by `true`: one side that decides hides an
-    /// error of the other, whichever comes first.
+    /// Evaluates `a && b` (`decisive` is false) or `a || b` (`decisive` is true). An operand that
+    /// decides the result absorbs an error in the other, in either order.
     fn connective(&mut self, pair: &'a [Step; 2], decisive: bool) -> Result<bool, Failure> {
         let [a, b] = pair;
         let first = self.truth(a);
@@ -135,7 +138,7 @@ impl<'s, 'a> Run<'s, 'a> {
         function: &'static Function,
         arguments: &'a [Step],
     ) -> Answer<'a> {
-        // One and two values are the rule; they need no memory of their own.
+        // Most calls have one or two arguments; avoid allocating for those.
         match arguments {
             [a] => {
                 let given = [self.step(a)?];
@@ -161,7 +164,10 @@ impl<'s, 'a> Run<'s, 'a> {
         (function.run)(given, self.budget).map_err(|failure| match failure {
             Failure::Unfit => {
                 let types: Vec<_> = given.iter().map(Value::type_name).collect();
-                wrong(format!("there is no `{}`", called(name, &types)))
+                wrong(format!(
+                    "no matching overload for `{}`",
+                    called(name, &types)
+                ))
             }
             failure => failure,
         })
@@ -183,7 +189,7 @@ impl<'s, 'a> Run<'s, 'a> {
             let value = self.step(value)?;
             built.extend(present(*maybe, value)?.map(|value| (key, value)));
         }
-        // As Kubernetes has it: the specification of the language would refuse a key that stands twice.
+        // The last duplicate key wins, as in Kubernetes. The CEL specification would reject it.
         Ok(Value::Map(Map::latest(built)))
     }
 
@@ -205,7 +211,7 @@ impl<'s, 'a> Run<'s, 'a> {
     }
 }
 
-/// A value of a list or map that is written out; one that may not be there is an optional.
+/// Unwraps an optional element of a list or map literal. Other elements pass through.
 fn present(maybe: bool, value: Value<'_>) -> Result<Option<Value<'_>>, Failure> {
     match (maybe, value) {
         (false, value) => Ok(Some(value)),
@@ -216,17 +222,17 @@ fn present(maybe: bool, value: Value<'_>) -> Result<Option<Value<'_>>, Failure> 
 
 fn key_of(value: Value<'_>) -> Result<Key<'_>, Failure> {
     let name = value.type_name();
-    Key::of(value).ok_or_else(|| wrong(format!("a value of type {name} cannot be a key")))
+    Key::of(value).ok_or_else(|| wrong(format!("unsupported map key type {name}")))
 }
 
 fn build<'a>(entries: Vec<(Key<'a>, Value<'a>)>) -> Answer<'a> {
     let map = Map::build(entries);
     map.map(Value::Map)
-        .map_err(|key| wrong(format!("the key {} stands twice", written(key.value()))))
+        .map_err(|key| wrong(format!("duplicate map key {}", written(key.value()))))
 }
 
 fn not(value: &Value<'_>, what: &str) -> Failure {
-    wrong(format!("this is {}, not {what}", value.type_name()))
+    wrong(format!("expected {what}, found {}", value.type_name()))
 }
 
 fn no_truth(value: &Value<'_>) -> Failure {
@@ -241,6 +247,6 @@ mod tests {
     fn a_key_that_stands_twice_is_named_as_it_is_written() {
         let entry = || (key_of(Value::text("a")).unwrap(), Value::Null);
         let failure = build(vec![entry(), entry()]).unwrap_err();
-        assert_eq!(failure.to_string(), "the key \"a\" stands twice");
+        assert_eq!(failure.to_string(), "duplicate map key \"a\"");
     }
 }

@@ -1,4 +1,4 @@
-//! Fields, keys and places.
+//! Evaluates field selection and indexing.
 
 use super::super::budget::{Answer, Budget, Failure, wrong};
 use super::super::functions::elements;
@@ -20,7 +20,7 @@ pub(super) fn optional_field<'a>(operand: &Value<'a>, name: &str) -> Answer<'a> 
         Value::Map(map) => Ok(optional(map.field(name))),
         Value::Optional(Some(inner)) => optional_field(inner, name),
         list @ Value::List(_) => Err(fieldless(list, name)),
-        // What has no fields has not this one either.
+        // A value without fields does not have this field either.
         _ => Ok(Value::Optional(None)),
     }
 }
@@ -63,7 +63,7 @@ pub(super) fn optional_index<'a>(
     }
 }
 
-/// The value of a key or place, if there is one.
+/// Returns the value at a key or index, if there is one.
 fn found<'a>(
     operand: &Value<'a>,
     key: &Value<'a>,
@@ -80,17 +80,17 @@ fn optional(value: Option<Value<'_>>) -> Value<'_> {
 }
 
 fn absent(name: &str) -> Failure {
-    wrong(format!("there is no `{name}`"))
+    wrong(format!("no such key `{name}`"))
 }
 
 fn fieldless(value: &Value<'_>, name: &str) -> Failure {
     let kind = value.type_name();
     wrong(format!(
-        "there is no `{name}`: this is {kind}, which has no fields"
+        "cannot select `{name}`: type {kind} does not support field selection"
     ))
 }
 
 fn unkeyed(value: &Value<'_>, key: &Value<'_>) -> Failure {
     let (value, key) = (value.type_name(), key.type_name());
-    wrong(format!("a value of type {value} is not looked up by {key}"))
+    wrong(format!("cannot index {value} with {key}"))
 }

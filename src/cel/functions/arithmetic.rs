@@ -1,4 +1,4 @@
-//! Sums, differences, products, quotients: of values of one type, and never out of its range.
+//! Arithmetic operators. There is no implicit numeric conversion, and overflow is an error.
 
 use std::sync::Arc;
 
@@ -96,7 +96,7 @@ pub(super) fn negate<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
     let negative = match args {
         [Value::Int(number)] => number.checked_neg().map(Value::Int),
         [Value::Double(number)] => Some(Value::Double(-number)),
-        // No signature has it, and Kubernetes does it all the same where the type is not known before.
+        // No overload declares this, but Kubernetes negates a duration whose static type is `dyn`.
         [Value::Duration(nanos)] => nanos.checked_neg().map(Value::Duration),
         _ => return Err(Failure::Unfit),
     };

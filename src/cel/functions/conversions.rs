@@ -1,4 +1,4 @@
-//! From one type to another.
+//! Type conversions.
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "int(timestamp) -> int",
             "int(duration) -> int",
         ],
-        "The whole number: of a double without its fraction, of an instant its seconds since 1970, of a duration its nanoseconds.",
+        "Converts to int. A double is truncated, a timestamp becomes Unix seconds, and a duration becomes nanoseconds.",
         int,
     )
     .shown(&[("int('42')", "42"), ("int(-2.9)", "-2"), ("int(timestamp('1970-01-01T00:01:00Z'))", "60")])
@@ -29,7 +29,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "uint(double) -> uint",
             "uint(string) -> uint",
         ],
-        "The whole number without a sign; of a double without its fraction.",
+        "Converts to uint. A double is truncated.",
         uint,
     )
     .shown(&[("uint('42') == 42u", "true"), ("uint(2.9) == 2u", "true")])
@@ -41,21 +41,21 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "double(uint) -> double",
             "double(string) -> double",
         ],
-        "The number as a double.",
+        "Converts to double.",
         double,
     )
     .shown(&[("double('3.5')", "3.5"), ("double(1) / 2.0", "0.5")])
     .literal(Literal::Checked),
     function(
         &["bool(bool) -> bool", "bool(string) -> bool"],
-        "The truth that a text names: 1, t, T, true, True or TRUE; 0, f, F, false, False or FALSE.",
+        "Converts to bool. Accepts 1, t, T, true, True or TRUE, and 0, f, F, false, False or FALSE.",
         bool,
     )
     .shown(&[("bool('true')", "true"), ("bool('0')", "false")])
     .literal(Literal::Checked),
     function(
         &["bytes(bytes) -> bytes", "bytes(string) -> bytes"],
-        "The bytes of a text in UTF-8.",
+        "Converts to bytes. A string is encoded as UTF-8.",
         bytes,
     )
     .shown(&[("bytes('abc') == b'abc'", "true"), ("size(bytes('é'))", "2")])
@@ -73,7 +73,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "string(IP) -> string",
             "string(CIDR) -> string",
         ],
-        "The value as a text: of a duration its seconds, of bytes what they are in UTF-8.",
+        "Converts to string. A duration is formatted in seconds, and bytes are decoded as UTF-8.",
         string,
     )
     .shown(&[
@@ -87,7 +87,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Checked),
     function(
         &["dyn(A) -> dyn"],
-        "The value itself, of a type that is not known before it runs.",
+        "The same value, with type checking deferred to runtime.",
         |args, _| match args {
             [value] => Ok(value.clone()),
             _ => Err(Failure::Unfit),
@@ -111,7 +111,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(A)>.size() -> int",
             "<map(A, B)>.size() -> int",
         ],
-        "How many characters, bytes, values or entries there are.",
+        "The number of characters, bytes, elements or entries.",
         size,
     )
     .shown(&[("size('ÿß€😀')", "4"), ("[1, 2].size()", "2"), ("size({})", "0")]),
@@ -138,7 +138,7 @@ fn bytes<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     }
 }
 
-/// What `string(value)` gives.
+/// Implements `string(value)`.
 pub(super) fn string<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(Value::text(match args {
         [same @ Value::String(_)] => return Ok(same.clone()),
@@ -149,7 +149,7 @@ pub(super) fn string<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> 
         [Value::Bytes(bytes)] => {
             budget.charge_text(bytes.len())?;
             let text = std::str::from_utf8(bytes);
-            text.map_err(|_| wrong("the bytes are no UTF-8, so they are no string"))?
+            text.map_err(|_| wrong("cannot convert to string: bytes are not valid UTF-8"))?
                 .to_owned()
         }
         [Value::Timestamp(instant)] => instant.to_string(),
@@ -159,15 +159,15 @@ pub(super) fn string<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> 
     }))
 }
 
-/// A duration in seconds, through a float as Go has it.
+/// Formats a duration in seconds, going through a float as Go does.
 #[expect(clippy::cast_precision_loss, reason = "Go computes this in floats")]
 pub(super) fn in_seconds(nanos: i64) -> String {
     let (seconds, rest) = (nanos / 1_000_000_000, nanos % 1_000_000_000);
     format!("{}s", seconds as f64 + rest as f64 / 1e9)
 }
 
-/// A double as Go's `%g` has it: the fewest digits that tell it from others, with an exponent where it
-/// is less than -4 or more than 5.
+/// Formats a double like Go's `%g`: the shortest digits that round-trip, in scientific notation if
+/// the exponent is below -4 or above 5.
 pub(super) struct Plain(pub(super) f64);
 
 impl fmt::Display for Plain {

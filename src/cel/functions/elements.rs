@@ -1,4 +1,4 @@
-//! What is in lists and maps.
+//! Membership tests and indexing on lists and maps.
 
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::list::List;
@@ -16,7 +16,7 @@ pub(super) fn contained<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'
     }
 }
 
-/// Whether a list has a value that is equal to this one.
+/// Whether `list` contains an element equal to `value`.
 pub(super) fn among(
     value: &Value<'_>,
     list: &List<'_>,
@@ -37,7 +37,7 @@ pub(super) fn index<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     }
 }
 
-/// The value at a place of a list or under a key of a map, if there is one.
+/// Returns the element at a list index or map key, if there is one.
 pub(in crate::cel) fn found<'a>(
     of: &Value<'a>,
     key: &Value<'a>,
@@ -55,8 +55,7 @@ pub(in crate::cel) fn found<'a>(
     }
 }
 
-/// Whether something can be looked up by a value. Where its type is not known before it runs, a double
-/// finds the key that is the same number.
+/// Whether a value can be used in a lookup. A `dyn` double matches the numerically equal key.
 pub(in crate::cel) fn is_key(value: &Value<'_>) -> bool {
     matches!(
         value,
@@ -64,13 +63,12 @@ pub(in crate::cel) fn is_key(value: &Value<'_>) -> bool {
     )
 }
 
-/// The place of a list that a number is. Where its type is not known before it runs, a number without
-/// a sign and a double that is a whole number are places too.
+/// Converts a number to a list index. A `dyn` index may also be a uint or an integral double.
 fn place(key: &Value<'_>) -> Option<usize> {
     match key {
         Value::Int(place) => usize::try_from(*place).ok(),
         Value::Uint(place) => usize::try_from(*place).ok(),
-        #[expect(clippy::cast_possible_truncation, reason = "a cast saturates")]
+        #[expect(clippy::cast_possible_truncation, reason = "the cast saturates")]
         Value::Double(place) if place.fract() == 0.0 => usize::try_from(*place as i128).ok(),
         _ => None,
     }
@@ -83,13 +81,13 @@ fn charge_lookup(key: &Value<'_>, budget: &mut Budget) -> Result<(), Failure> {
     }
 }
 
-/// The failure of a list or map that has no such place or key.
+/// Creates the error for a missing list index or map key.
 pub(in crate::cel) fn absent(key: &Value<'_>) -> Failure {
     let key = written(key);
-    wrong(format!("there is no `[{key}]`"))
+    wrong(format!("no such key or index `[{key}]`"))
 }
 
-/// A value as an error names it.
+/// Formats a value for an error message.
 pub(in crate::cel) fn written(value: &Value<'_>) -> String {
     match value {
         Value::Bool(truth) => truth.to_string(),
@@ -128,7 +126,7 @@ mod tests {
         }
         assert_eq!(at(&list, Value::text("0")).unwrap_err(), Failure::Unfit);
         let error = at(&list, Value::Int(5)).unwrap_err().to_string();
-        assert_eq!(error, "there is no `[5]`");
+        assert_eq!(error, "no such key or index `[5]`");
     }
 
     #[test]
@@ -145,7 +143,7 @@ mod tests {
             assert_eq!(at(&map, key).unwrap_err(), Failure::Unfit);
         }
         let error = at(&map, Value::text("x")).unwrap_err().to_string();
-        assert_eq!(error, "there is no `[\"x\"]`");
+        assert_eq!(error, "no such key or index `[\"x\"]`");
     }
 
     #[test]

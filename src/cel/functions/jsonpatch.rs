@@ -1,4 +1,4 @@
-//! Keys of JSON patches.
+//! Escaping of keys for JSON Patch paths.
 
 use super::{Function, function};
 use crate::cel::budget::{Answer, Budget, Failure};
@@ -6,7 +6,7 @@ use crate::cel::value::Value;
 
 pub(super) const FUNCTIONS: &[Function] = &[function(
     &["jsonpatch.escapeKey(string) -> string"],
-    "A key as the path of a JSON patch has it, with `~1` for `/` and `~0` for `~`.",
+    "Escapes a key for use in a JSON Patch path: `/` becomes `~1` and `~` becomes `~0`.",
     escape_key,
 )
 .shown(&[

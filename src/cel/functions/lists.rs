@@ -1,8 +1,8 @@
-//! Lists: what Kubernetes and version 3 of the lists of cel-go have.
+//! The Kubernetes list library and version 3 of the cel-go lists extension.
 //!
-//! `indexOf` and `lastIndexOf` are functions of texts too and stand there; `includes` came with
-//! Kubernetes 1.37 and is not here. `sum`, `min`, `max` and `isSorted` are declared for each type of
-//! values that they take, so that a list of others does not compile.
+//! `indexOf` and `lastIndexOf` also apply to strings and are declared in `strings`. `includes` was
+//! added in Kubernetes 1.37 and is not supported. `sum`, `min`, `max` and `isSorted` have one
+//! overload per element type, so calling them on any other list is a compile error.
 
 use super::{Function, function, ordered};
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
@@ -22,7 +22,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.isSorted() -> bool",
             "<list(bytes)>.isSorted() -> bool",
         ],
-        "Whether no value of a list comes before the one to its left.",
+        "Whether the list is in non-descending order.",
         ordered::is_sorted,
     )
     .shown(&[
@@ -39,7 +39,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(double)>.sum() -> double",
             "<list(duration)>.sum() -> duration",
         ],
-        "The sum of the values of a list; 0 of their type, or whole where it is not known, when there is none.",
+        "The sum of the elements. An empty list yields the zero of its element type, or int 0 if that type is unknown.",
         ordered::sum,
     )
     .shown(&[
@@ -63,7 +63,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.min() -> string",
             "<list(bytes)>.min() -> bytes",
         ],
-        "The value of a list that comes before all others; an error when there is none.",
+        "The smallest element. An empty list is an error.",
         ordered::min,
     )
     .shown(&[
@@ -82,7 +82,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.max() -> string",
             "<list(bytes)>.max() -> bytes",
         ],
-        "The value of a list that comes after all others; an error when there is none.",
+        "The largest element. An empty list is an error.",
         ordered::max,
     )
     .shown(&[("[1, 3].max()", "3"), ("['b', 'a'].max()", "\"b\"")]),
@@ -97,7 +97,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.sort() -> list(string)",
             "<list(bytes)>.sort() -> list(bytes)",
         ],
-        "The values of a list in order.",
+        "The elements in ascending order.",
         ordered::sort,
     )
     .shown(&[
@@ -106,7 +106,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<list(A)>.slice(int, int) -> list(A)"],
-        "The values of a list from a position up to another, which is not among them.",
+        "The elements from the start index (inclusive) to the end index (exclusive).",
         slice,
     )
     .shown(&[
@@ -118,7 +118,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(list(A))>.flatten() -> list(A)",
             "<list(dyn)>.flatten(int) -> list(dyn)",
         ],
-        "A list with the values of the lists in it in their place, to one level of depth or to so many.",
+        "The list with nested lists flattened, by one level or to the given depth.",
         flatten,
     )
     .shown(&[
@@ -138,7 +138,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<list(A)>.distinct() -> list(A)"],
-        "A list without the values that are equal to one before them.",
+        "The list without duplicates. The first occurrence of each element is retained.",
         distinct,
     )
     .shown(&[
@@ -154,13 +154,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<list(A)>.reverse() -> list(A)"],
-        "The values of a list, the last first.",
+        "The elements in reverse order.",
         reverse,
     )
     .shown(&[("[5, 3, 1, 2].reverse()", "[2, 1, 3, 5]")]),
     function(
         &["lists.range(int) -> list(int)"],
-        "The whole numbers from 0 on, so many.",
+        "The integers from 0 up to, but not including, the argument.",
         range,
     )
     .shown(&[
@@ -169,7 +169,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<list(A)>.first() -> optional(A)"],
-        "The first value of a list, if there is one.",
+        "The first element, as an optional.",
         first,
     )
     .shown(&[
@@ -178,7 +178,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<list(A)>.last() -> optional(A)"],
-        "The last value of a list, if there is one.",
+        "The last element, as an optional.",
         last,
     )
     .shown(&[
@@ -196,7 +196,7 @@ fn slice<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         .filter(|(_, to)| *to <= length)
         .ok_or_else(|| {
             wrong(format!(
-                "a list of {length} values has no part from \"{start}\" up to \"{end}\""
+                "invalid slice from {start} to {end} of a list of length {length}"
             ))
         })?;
     budget.charge(to.saturating_sub(from))?;
@@ -205,7 +205,7 @@ fn slice<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     ))
 }
 
-/// Two positions of which the second is not before the first.
+/// Converts slice bounds to indices, if they are non-negative and in order.
 fn bounds(start: i64, end: i64) -> Option<(usize, usize)> {
     let bounds = (usize::try_from(start).ok()?, usize::try_from(end).ok()?);
     (bounds.0 <= bounds.1).then_some(bounds)
@@ -216,7 +216,7 @@ fn flatten<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         [Value::List(list)] => flat(list, 1, budget),
         [Value::List(list), Value::Int(depth)] => {
             let depth = usize::try_from(*depth)
-                .map_err(|_| wrong(format!("a depth is not below 0, as \"{depth}\" is")))?;
+                .map_err(|_| wrong(format!("flatten depth must not be negative, got {depth}")))?;
             flat(list, depth, budget)
         }
         _ => Err(Failure::Unfit),
@@ -274,7 +274,7 @@ fn range<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let [Value::Int(count)] = args else {
         return Err(Failure::Unfit);
     };
-    // Paid for before anything is made: the count may be any number.
+    // Charge before allocating: the count is unbounded.
     budget.charge(usize::try_from((*count).max(0)).unwrap_or(usize::MAX))?;
     Ok(Value::list((0..*count).map(Value::Int).collect()))
 }

@@ -1,5 +1,5 @@
-//! The functions an expression may call: one table a library, one row a function. The rows are what
-//! the compiler checks calls against and what the documentation is written from.
+//! The function libraries: one table per library, one row per function. The type checker resolves
+//! calls against these tables, and the documentation is generated from them.
 
 pub(super) mod elements;
 mod arithmetic;
@@ -29,45 +29,48 @@ pub(super) mod opaque;
 use super::budget::{Answer, Budget};
 use super::value::Value;
 
-/// A function: how it is called, what it means, and what runs.
+/// A function with its overloads, documentation and implementation.
 #[derive(Debug, Clone, Copy)]
 pub struct Function {
-    /// How it is called, as in `<string>.charAt(int) -> string`. All name the same function.
+    /// Overload signatures, such as `<string>.charAt(int) -> string`. All must have the same
+    /// function name.
     pub signatures: &'static [&'static str],
-    /// What it gives, a sentence.
+    /// Description of the result.
     pub says: &'static str,
-    /// Expressions that call it and what they give, in JSON.
+    /// Example expressions with their results as JSON.
     pub examples: &'static [(&'static str, &'static str)],
-    /// What is known of a call before it runs.
+    /// Compile-time handling of literal arguments.
     pub literal: Literal,
-    /// Runs a call. A member function has what it is called on as its first value. What it is given
-    /// fits one of the signatures or is refused with `Failure::Unfit`, never taken for something else.
+    /// The implementation. A member function gets its receiver as the first argument. Arguments
+    /// that match no overload are rejected with `EvalError::Unfit`, never coerced.
     pub(super) run: Run,
-    /// What the first of two values decides before the second is worked out.
+    /// Computes the result from the first of two arguments, if possible, so that the second is not
+    /// evaluated.
     pub(super) early: Option<Early>,
 }
 
-/// Runs a call.
+/// Implementation of a function.
 pub(super) type Run = for<'a> fn(&[Value<'a>], &mut Budget) -> Answer<'a>;
 
-/// What a value gives whatever comes after it, if it does.
+/// Returns the result of a call if its first argument alone determines it.
 pub(super) type Early = for<'a> fn(&Value<'a>) -> Option<Value<'a>>;
 
-/// What is done with a call before it runs.
+/// Compile-time handling of a call's literal arguments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Literal {
-    /// Nothing.
+    /// No special handling.
     Unread,
-    /// A call with literals alone is worked out once, when the expression is compiled, unless it fails.
+    /// A call whose arguments are all constant is folded at compile time. If it fails, it is left
+    /// for runtime.
     Folded,
-    /// The same, and an expression in which it fails does not compile.
+    /// Like `Folded`, but a failing call is a compile error.
     Checked,
-    /// The value at this place is a pattern: a literal one is compiled once, and one that does not
-    /// compile refuses the expression.
+    /// The argument at this index is a regular expression. A literal one is compiled once, and an
+    /// invalid literal is a compile error.
     Pattern(usize),
 }
 
-/// A row of a table: the signatures, what it means, what runs.
+/// Creates a table row from signatures, a description and an implementation.
 pub(super) const fn function(
     signatures: &'static [&'static str],
     says: &'static str,
@@ -84,12 +87,12 @@ pub(super) const fn function(
 }
 
 impl Function {
-    /// With examples: expressions and what they give, in JSON.
+    /// Sets the example expressions and their results as JSON.
     pub(super) const fn shown(self, examples: &'static [(&'static str, &'static str)]) -> Self {
         Self { examples, ..self }
     }
 
-    /// With what the first of two values decides alone.
+    /// Sets the short-circuit check on the first of two arguments.
     pub(super) const fn early(self, early: Early) -> Self {
         Self {
             early: Some(early),
@@ -97,19 +100,19 @@ impl Function {
         }
     }
 
-    /// With what is done before it runs.
+    /// Sets the compile-time handling of literal arguments.
     pub(super) const fn literal(self, literal: Literal) -> Self {
         Self { literal, ..self }
     }
 }
 
-/// What a function of one value gives.
+/// Calls a function with one argument.
 #[cfg(test)]
 pub(super) fn made(run: Run, value: Value<'_>) -> Answer<'_> {
     run(&[value], &mut Budget::new(1_000))
 }
 
-/// The libraries, each a name and its functions.
+/// All libraries, each with its name and functions.
 pub const LIBRARIES: &[(&str, &[Function])] = &[
     ("operators", operators::FUNCTIONS),
     ("conversions", conversions::FUNCTIONS),

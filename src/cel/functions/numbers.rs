@@ -1,4 +1,4 @@
-//! Numbers: what other values are as numbers.
+//! Conversions to int, uint and double.
 
 use super::elements::written;
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
@@ -18,7 +18,7 @@ pub(super) fn int<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         .ok_or_else(|| none(args, "int such as \"42\""))
 }
 
-/// A double without its fraction. The least whole number is none: Kubernetes has it so.
+/// Truncates a double. As in Kubernetes, the minimum int is out of range.
 #[expect(clippy::cast_possible_truncation, reason = "the bounds are checked")]
 fn whole(number: f64) -> Option<i64> {
     (number.abs() < 9_223_372_036_854_775_808.0).then_some(number as i64)
@@ -51,7 +51,10 @@ fn whole_without_sign(number: f64) -> Option<u64> {
         .then_some(number as u64)
 }
 
-#[expect(clippy::cast_precision_loss, reason = "the nearest is meant")]
+#[expect(
+    clippy::cast_precision_loss,
+    reason = "rounding to the nearest double is intended"
+)]
 pub(super) fn double<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let number = match args {
         [Value::Double(number)] => Some(*number),
@@ -65,8 +68,8 @@ pub(super) fn double<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> 
         .ok_or_else(|| none(args, "double such as \"0.5\""))
 }
 
-/// The number of a text, as Go reads it: digits may be parted by underscores, only infinity itself is
-/// infinite, and NaN has no sign.
+/// Parses a double as Go does: underscores may separate digits, overflow to infinity is an error,
+/// and NaN has no sign.
 fn read_double(text: &str) -> Option<f64> {
     let digit = |sign: Option<char>| sign.is_some_and(|sign| sign.is_ascii_digit());
     let mut parts = text.split('_').peekable();
@@ -86,7 +89,7 @@ fn read_double(text: &str) -> Option<f64> {
     fits.then_some(number)
 }
 
-/// A text that is paid for.
+/// Charges for scanning `text` and returns it.
 pub(super) fn paid<'t>(text: &'t str, budget: &mut Budget) -> Result<&'t str, Failure> {
     budget.charge_text(text.len())?;
     Ok(text)
@@ -94,7 +97,7 @@ pub(super) fn paid<'t>(text: &'t str, budget: &mut Budget) -> Result<&'t str, Fa
 
 pub(super) fn none(args: &[Value<'_>], what: &str) -> Failure {
     let given: String = args.iter().map(written).collect();
-    wrong(format!("{given} is no {what}"))
+    wrong(format!("{given} is not a valid {what}"))
 }
 
 #[cfg(test)]
@@ -205,8 +208,11 @@ mod tests {
         let error = |run: Run, value| made(run, value).unwrap_err().to_string();
         assert_eq!(
             error(int, Value::text("3.5")),
-            "\"3.5\" is no int such as \"42\""
+            "\"3.5\" is not a valid int such as \"42\""
         );
-        assert_eq!(error(uint, Value::Int(-1)), "-1 is no uint such as \"42\"");
+        assert_eq!(
+            error(uint, Value::Int(-1)),
+            "-1 is not a valid uint such as \"42\""
+        );
     }
 }

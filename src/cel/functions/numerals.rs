@@ -1,11 +1,11 @@
-//! Numbers as `format` writes them.
+//! Number formatting for the `format` function.
 
 use crate::cel::budget::Failure;
 use crate::cel::value::Value;
 
 use super::written::Page;
 
-/// The decimals of `%f` and `%e` when none are asked for.
+/// Default number of decimals for `%f` and `%e`.
 const DECIMALS: usize = 6;
 
 pub(super) fn decimal(
@@ -61,7 +61,7 @@ fn each(bytes: &[u8], digits: fn(&u8) -> String, page: &mut Page<'_>) -> Result<
     page.write(&shown)
 }
 
-/// Writes a whole number, its sign before its digits.
+/// Writes an integer as a sign followed by its magnitude.
 fn signed(
     value: &Value<'_>,
     digits: fn(u64) -> String,
@@ -89,7 +89,7 @@ pub(super) fn fixed(
     page.write(&shown)
 }
 
-/// A number with commas between its thousands.
+/// Inserts commas as thousands separators.
 fn grouped(number: &str) -> String {
     let (whole, fraction) = number.split_at(number.find('.').unwrap_or(number.len()));
     let mut grouped = String::with_capacity(number.len() * 2);
@@ -117,7 +117,7 @@ pub(super) fn scientific(
     page.write(&format!("{shown:>width$}"))
 }
 
-/// An exponent in raised digits, two at least.
+/// Formats an exponent in superscript, with at least two digits.
 fn raised(exponent: &str) -> String {
     let (minus, digits) = match exponent.strip_prefix('-') {
         Some(digits) => ("⁻", digits),
@@ -132,7 +132,7 @@ fn raised(exponent: &str) -> String {
     format!("{minus}{raised}")
 }
 
-/// The double that a value is; some have names.
+/// Converts a value to a double. Accepts the strings `NaN`, `Infinity` and `-Infinity`.
 fn double(value: &Value<'_>) -> Result<f64, Failure> {
     match value {
         Value::Double(number) => Ok(*number),
@@ -146,7 +146,7 @@ fn double(value: &Value<'_>) -> Result<f64, Failure> {
     }
 }
 
-/// How a double that has no digits is shown.
+/// Formats NaN and the infinities. Returns `None` for a finite number.
 fn special(number: f64) -> Option<String> {
     match number {
         _ if number.is_nan() => Some("NaN".to_owned()),
@@ -155,7 +155,7 @@ fn special(number: f64) -> Option<String> {
     }
 }
 
-/// The sign of a number: -0 has none.
+/// Returns the sign prefix, which is empty for -0.
 fn sign(number: f64) -> String {
     if number < 0.0 { "-" } else { "" }.to_owned()
 }

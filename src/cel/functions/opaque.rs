@@ -1,4 +1,4 @@
-//! Values of the Kubernetes libraries that are neither numbers nor texts nor lists nor maps.
+//! Opaque values of the Kubernetes libraries.
 
 use std::cmp::Ordering;
 use std::net::IpAddr;
@@ -12,28 +12,28 @@ use super::versions::Version;
 use crate::cel::budget::wrong;
 use crate::cel::{Budget, Failure, Value};
 
-/// Such a value.
+/// A library value that is not a number, string, list or map.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Opaque {
-    /// A regular expression, compiled: what a literal pattern is turned into before the expression runs.
+    /// A regular expression literal, precompiled by the type checker.
     Pattern(Pattern),
-    /// An amount of something.
+    /// A resource quantity.
     Quantity(Quantity),
     /// A semantic version.
     Version(Version),
-    /// A format of texts.
+    /// A named string format.
     Format(&'static Format),
     /// An IP address.
     Ip(IpAddr),
-    /// A range of IP addresses.
+    /// A CIDR range.
     Cidr(Cidr),
     /// A URL.
     Url(Url),
 }
 
 impl Opaque {
-    /// The name of its type.
+    /// Returns the CEL type name.
     #[must_use]
     pub fn type_name(&self) -> &'static str {
         match self {
@@ -47,7 +47,7 @@ impl Opaque {
         }
     }
 
-    /// What `string` makes of it; `None` where it is not made into a text.
+    /// Returns the result of `string(value)`, or `None` if the type has no such conversion.
     pub(super) fn as_text(&self) -> Option<String> {
         match self {
             Self::Ip(address) => Some(address.to_string()),
@@ -56,7 +56,8 @@ impl Opaque {
         }
     }
 
-    /// Whether it equals a value. As in Kubernetes it cannot be asked of values of another type.
+    /// Whether this equals `other`. As in Kubernetes, comparing with another type, except null, is
+    /// an error.
     pub(in crate::cel) fn equal(
         &self,
         other: &Value<'_>,
@@ -73,14 +74,14 @@ impl Opaque {
             (a, Value::Opaque(b)) if a.type_name() == b.type_name() => Ok(*a == **b),
             (_, Value::Null) => Ok(false),
             (a, b) => Err(wrong(format!(
-                "a {} cannot be compared with a {}",
+                "cannot compare {} with {}",
                 a.type_name(),
                 b.type_name()
             ))),
         }
     }
 
-    /// How two quantities or two versions are ordered.
+    /// Compares two quantities or two versions.
     pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
         match (self, other) {
             (Self::Quantity(a), Self::Quantity(b)) => a.order(b, budget),

@@ -1,5 +1,5 @@
-//! Operators. `&&`, `||`, `?:` and the choice of what may not be there are no functions: not all they are
-//! given is worked out.
+//! Operators. `&&`, `||`, `?:` and optional selection are not functions, because they do not
+//! evaluate all of their operands.
 
 use std::cmp::Ordering;
 
@@ -11,7 +11,7 @@ use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::order;
 use crate::cel::value::Value;
 
-/// The signatures of a comparison.
+/// Expands to the overload signatures of a comparison operator.
 macro_rules! comparison {
     ($name:literal) => {
         &[
@@ -46,7 +46,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "_+_(duration, timestamp) -> timestamp",
             "_+_(timestamp, duration) -> timestamp",
         ],
-        "The sum of two numbers or times, or two texts or lists one after the other.",
+        "Adds two numbers or time values, or concatenates two strings, byte sequences or lists.",
         add,
     )
     .shown(&[
@@ -64,7 +64,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "_-_(timestamp, duration) -> timestamp",
             "_-_(timestamp, timestamp) -> duration",
         ],
-        "The difference of two numbers or times.",
+        "Subtracts two numbers or time values.",
         subtract,
     )
     .shown(&[
@@ -80,7 +80,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "_*_(uint, uint) -> uint",
             "_*_(double, double) -> double",
         ],
-        "The product of two numbers.",
+        "Multiplies two numbers.",
         multiply,
     )
     .shown(&[("3 * 4", "12"), ("1.5 * 2.0 == 3.0", "true")]),
@@ -90,26 +90,26 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "_/_(uint, uint) -> uint",
             "_/_(double, double) -> double",
         ],
-        "The quotient of two numbers; of whole numbers, without its fraction.",
+        "Divides two numbers. Integer division truncates.",
         divide,
     )
     .shown(&[("7 / 2", "3"), ("-7 / 2", "-3"), ("7.0 / 2.0", "3.5")]),
     function(
         &["_%_(int, int) -> int", "_%_(uint, uint) -> uint"],
-        "What is left of a division; its sign is that of the first number.",
+        "The remainder of a division, with the sign of the dividend.",
         remain,
     )
     .shown(&[("7 % 4", "3"), ("-7 % 4", "-3")]),
     function(
         &["-_(int) -> int", "-_(double) -> double"],
-        "The number with the other sign.",
+        "Negates a number.",
         negate,
     )
     .shown(&[("-(3)", "-3"), ("-(2.5)", "-2.5")]),
-    function(&["!_(bool) -> bool"], "Whether it is false.", not).shown(&[("!true", "false")]),
+    function(&["!_(bool) -> bool"], "Logical NOT.", not).shown(&[("!true", "false")]),
     function(
         &["_==_(A, A) -> bool"],
-        "Whether two values are equal; lists and maps, by all they hold.",
+        "Whether two values are equal. Lists and maps are compared element by element.",
         equal,
     )
     .shown(&[("[1, 2] == [1, 2]", "true"), ("dyn(1) == 1.0", "true")]),
@@ -119,35 +119,35 @@ pub(super) const FUNCTIONS: &[Function] = &[
         |args, budget| invert(&equal(args, budget)?),
     )
     .shown(&[("'a' != 'b'", "true")]),
-    function(comparison!("_<_"), "Whether the first comes before the second.", |args, budget| {
+    function(comparison!("_<_"), "Whether the left operand is less than the right.", |args, budget| {
         Ok(Value::Bool(order(args, budget)?.is_lt()))
     })
     .shown(&[("1 < 2", "true"), ("1 < 1.5", "true"), ("'a' < 'B'", "false")]),
     function(
         comparison!("_<=_"),
-        "Whether the first comes before the second or is equal to it.",
+        "Whether the left operand is less than or equal to the right.",
         |args, budget| Ok(Value::Bool(order(args, budget)?.is_le())),
     )
     .shown(&[("2 <= 2u", "true")]),
-    function(comparison!("_>_"), "Whether the first comes after the second.", |args, budget| {
+    function(comparison!("_>_"), "Whether the left operand is greater than the right.", |args, budget| {
         Ok(Value::Bool(order(args, budget)?.is_gt()))
     })
     .shown(&[("duration('90s') > duration('1m')", "true")]),
     function(
         comparison!("_>=_"),
-        "Whether the first comes after the second or is equal to it.",
+        "Whether the left operand is greater than or equal to the right.",
         |args, budget| Ok(Value::Bool(order(args, budget)?.is_ge())),
     )
     .shown(&[("'b' >= 'a'", "true")]),
     function(
         &["@in(A, list(A)) -> bool", "@in(A, map(A, B)) -> bool"],
-        "Whether a list has the value, or a map the key.",
+        "Whether a list contains the element, or a map contains the key.",
         contained,
     )
     .shown(&[("2 in [1, 2]", "true"), ("'a' in {'b': 1}", "false")]),
     function(
         &["_[_](list(A), int) -> A", "_[_](map(A, B), A) -> B"],
-        "The value at a place of a list, counted from 0, or under a key of a map. Where there is none, an error.",
+        "The element at a zero-based list index or at a map key. A missing index or key is an error.",
         index,
     )
     .shown(&[("[3, 1, 2][1]", "1"), ("{'a': 5}['a']", "5")]),
@@ -186,12 +186,12 @@ fn order(args: &[Value<'_>], budget: &mut Budget) -> Result<Ordering, Failure> {
     order::compare(a, b).ok_or_else(|| unordered(args))
 }
 
-/// Why two values have no order: one is no number, or their types have none between them.
+/// Returns the error for two unordered values: one is NaN, or their types are not comparable.
 fn unordered(args: &[Value<'_>]) -> Failure {
     let number =
         |value: &Value<'_>| matches!(value, Value::Int(_) | Value::Uint(_) | Value::Double(_));
     if args.iter().all(number) {
-        wrong("a number is compared to what is no number (NaN)")
+        wrong("NaN values cannot be ordered")
     } else {
         Failure::Unfit
     }

@@ -1,4 +1,4 @@
-//! What may be there or not.
+//! Optional values.
 
 use super::{Function, function};
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
@@ -8,7 +8,7 @@ use crate::cel::value::Value;
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["optional.of(A) -> optional(A)"],
-        "An optional that holds the value.",
+        "An optional that contains the value.",
         |args, _| only(args).map(|value| value.clone().some()),
     )
     .shown(&[
@@ -17,13 +17,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["optional.none() -> optional(A)"],
-        "An optional that holds nothing.",
+        "An empty optional.",
         none,
     )
     .shown(&[("optional.none().hasValue()", "false")]),
     function(
         &["optional.ofNonZeroValue(A) -> optional(A)"],
-        "An optional that holds the value, or nothing where it is empty, false, null or zero.",
+        "An optional that contains the value, or an empty one if the value is empty, false, null or zero.",
         of_non_zero_value,
     )
     .shown(&[
@@ -32,7 +32,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<optional(A)>.hasValue() -> bool"],
-        "Whether it holds a value.",
+        "Whether the optional contains a value.",
         |args, _| match args {
             [Value::Optional(held)] => Ok(Value::Bool(held.is_some())),
             _ => Err(Failure::Unfit),
@@ -41,20 +41,20 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .shown(&[("optional.of(0).hasValue()", "true")]),
     function(
         &["<optional(A)>.value() -> A"],
-        "The value it holds. Where it holds none, an error.",
+        "The contained value. An empty optional is an error.",
         value,
     )
     .shown(&[("optional.of('a').value()", "\"a\"")]),
     function(
         &["<optional(A)>.or(optional(A)) -> optional(A)"],
-        "Itself where it holds a value, or else the other.",
+        "The receiver if it contains a value, otherwise the argument.",
         or,
     )
     .shown(&[("optional.none().or(optional.of(2)).value()", "2")])
     .early(itself),
     function(
         &["<optional(A)>.orValue(A) -> A"],
-        "The value it holds, or else the other.",
+        "The contained value, or the argument if the optional is empty.",
         or_value,
     )
     .shown(&[
@@ -64,13 +64,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .early(held),
     function(
         &["optional.unwrap(list(optional(A))) -> list(A)"],
-        "What the optionals of a list hold, without those that hold nothing.",
+        "The values of the non-empty optionals in a list.",
         unwrap,
     )
     .shown(&[("optional.unwrap([optional.of(1), optional.none()])", "[1]")]),
     function(
         &["<list(optional(A))>.unwrapOpt() -> list(A)"],
-        "What the optionals of a list hold, without those that hold nothing.",
+        "The values of the non-empty optionals in a list.",
         unwrap,
     )
     .shown(&[("[optional.of(1), optional.none()].unwrapOpt()", "[1]")]),
@@ -99,7 +99,7 @@ fn of_non_zero_value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
     })
 }
 
-/// Whether a value is the one its type begins with.
+/// Whether a value is the zero value of its type.
 fn is_zero(value: &Value<'_>) -> bool {
     match value {
         Value::Null => true,
@@ -119,7 +119,7 @@ fn is_zero(value: &Value<'_>) -> bool {
 fn value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
     match args {
         [Value::Optional(Some(held))] => Ok((**held).clone()),
-        [Value::Optional(None)] => Err(wrong("an optional that holds nothing has no value")),
+        [Value::Optional(None)] => Err(wrong("cannot get the value of an empty optional")),
         _ => Err(Failure::Unfit),
     }
 }
@@ -138,7 +138,7 @@ fn or_value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
     }
 }
 
-/// The value itself, unless it is an optional that holds nothing.
+/// Returns `value` unless it is an empty optional.
 fn itself<'a>(value: &Value<'a>) -> Option<Value<'a>> {
     match value {
         Value::Optional(None) => None,
@@ -146,8 +146,8 @@ fn itself<'a>(value: &Value<'a>) -> Option<Value<'a>> {
     }
 }
 
-/// What an optional holds. A value that is no optional is taken for what one holds: Kubernetes does so
-/// where the type is not known before it runs.
+/// Returns the value inside an optional. Any other value is returned as is, as Kubernetes does for
+/// a `dyn` receiver.
 fn held<'a>(value: &Value<'a>) -> Option<Value<'a>> {
     match value {
         Value::Optional(held) => held.as_deref().cloned(),
@@ -231,7 +231,6 @@ mod tests {
         assert!(answer("optional.none().orValue(1 / 0)").is_err());
     }
 
-    /// No variables.
     struct Nothing;
 
     impl<'a> crate::cel::Scope<'a> for Nothing {

@@ -1,7 +1,7 @@
-//! What asks which value of a list comes first, and what adds them up.
+//! Ordering and summing of list elements.
 //!
-//! Values that have no order between them, as a text and a number in one list of an object have
-//! none, are no error where Kubernetes makes none of it: neither is put before the other.
+//! Elements that are not mutually ordered, such as a string and a number in one JSON array, are not
+//! an error where Kubernetes tolerates them: neither sorts before the other.
 
 use std::cmp::Ordering;
 use std::mem::discriminant;
@@ -35,7 +35,7 @@ pub(super) fn max<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     extreme(args, Ordering::Greater, budget)
 }
 
-/// The first value that no other one is before, or after.
+/// Returns the first minimum or maximum, depending on `side`.
 fn extreme<'a>(args: &[Value<'a>], side: Ordering, budget: &mut Budget) -> Answer<'a> {
     let [Value::List(list)] = args else {
         return Err(Failure::Unfit);
@@ -48,10 +48,10 @@ fn extreme<'a>(args: &[Value<'a>], side: Ordering, budget: &mut Budget) -> Answe
             _ => best = Some(item),
         }
     }
-    best.ok_or_else(|| wrong("a list without values has no least and no greatest one"))
+    best.ok_or_else(|| wrong("cannot take the minimum or maximum of an empty list"))
 }
 
-/// Pays for a value to be compared; refuses one of a type that has no order.
+/// Charges for comparing a value. Rejects a value of an unordered type.
 fn pay(value: &Value<'_>, budget: &mut Budget) -> Result<(), Failure> {
     budget.charge(1)?;
     match value {
@@ -67,8 +67,8 @@ fn pay(value: &Value<'_>, budget: &mut Budget) -> Result<(), Failure> {
     }
 }
 
-/// Adds up. Where the type of the values is known before any is, the compiler adds the [`zero`] that
-/// the sum of none is.
+/// Sums a list. The type checker appends the [`zero`] of the element type as the result for an
+/// empty list.
 pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let (list, zero) = match args {
         [Value::List(list)] => (list, Value::Int(0)),
@@ -90,7 +90,7 @@ pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(sum)
 }
 
-/// The sum of no values of a type; a whole number where the type is not known.
+/// Returns the sum of an empty list of `ty`, which is an int if the type is unknown.
 pub(in crate::cel) fn zero(kind: &Type) -> Value<'static> {
     match kind {
         Type::Uint => Value::Uint(0),
@@ -108,15 +108,15 @@ pub(super) fn sort<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     by_keys(list.iter().map(|key| (key.clone(), key)).collect(), budget)
 }
 
-/// The values that stand to the right, in the order of the keys to their left. The keys are of one
-/// type; values of equal keys stay in the order they have.
+/// Sorts (key, value) pairs by key and returns the values. All keys must have the same type. The
+/// sort is stable.
 pub(in crate::cel) fn by_keys<'a>(
     mut pairs: Vec<(Value<'a>, Value<'a>)>,
     budget: &mut Budget,
 ) -> Answer<'a> {
     let steps = pairs.len().checked_ilog2().unwrap_or(0);
     for (key, _) in &pairs {
-        // Sorting needs a total order: where there is none it does not begin.
+        // Sorting needs a total order, so check for one first.
         orderly(&pairs, key)?;
         for _ in 0..=steps {
             pay(key, budget)?;
@@ -127,16 +127,16 @@ pub(in crate::cel) fn by_keys<'a>(
     Ok(Value::list(values.collect()))
 }
 
-/// Whether a key is of the type of the first one, and has a place in an order.
+/// Checks that `key` has the same type as the first key and is not NaN.
 fn orderly(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(), Failure> {
     if matches!(key, Value::Double(number) if number.is_nan()) {
-        return Err(wrong("\"NaN\" has no place in an order"));
+        return Err(wrong("cannot sort NaN"));
     }
     match pairs.first() {
         Some((first, _)) if discriminant(first) != discriminant(key) => {
             let (first, kind) = (first.type_name(), key.type_name());
             Err(wrong(format!(
-                "values of the types \"{first}\" and \"{kind}\" cannot be sorted together"
+                "cannot sort values of mixed types \"{first}\" and \"{kind}\""
             )))
         }
         _ => Ok(()),

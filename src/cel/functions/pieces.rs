@@ -1,4 +1,4 @@
-//! What puts texts together, takes them apart, and puts one in the place of another.
+//! Joining, splitting and replacing strings.
 
 use std::iter;
 
@@ -21,7 +21,7 @@ pub(super) fn replace<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a>
     }
 }
 
-/// So many places at most; below zero there is no limit.
+/// Converts a count argument to a limit. A negative count means no limit.
 fn limit(most: i64) -> usize {
     usize::try_from(most).unwrap_or(usize::MAX)
 }
@@ -67,7 +67,7 @@ pub(super) fn split<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     parts.map(Value::list)
 }
 
-/// The parts of a text between separators, so many at most, the last with what is left.
+/// Splits `text` into at most `max` parts. The last part holds the remainder.
 fn parts<'s, 't: 's>(
     text: &'t str,
     separator: &'s str,
@@ -80,7 +80,7 @@ fn parts<'s, 't: 's>(
     }
 }
 
-/// The characters of a text, so many at most, the last with what is left.
+/// Splits `text` into characters, in at most `max` parts. The last part holds the remainder.
 fn characters(text: &str, most: usize) -> impl Iterator<Item = &str> {
     let mut rest = text;
     (0..most).map_while(move |made| {
@@ -108,7 +108,7 @@ fn joined<'a>(list: &List<'a>, between: &str, budget: &mut Budget) -> Answer<'a>
         let Value::String(part) = item else {
             let kind = item.type_name();
             return Err(wrong(format!(
-                "a list with a value of type \"{kind}\" cannot be joined: it takes texts"
+                "join requires a list of strings, found an element of type \"{kind}\""
             )));
         };
         budget.charge(1)?;
@@ -175,7 +175,7 @@ mod tests {
         let failure = join(&[list], &mut Budget::new(100)).unwrap_err();
         assert_eq!(
             failure.to_string(),
-            "a list with a value of type \"int\" cannot be joined: it takes texts"
+            "join requires a list of strings, found an element of type \"int\""
         );
     }
 

@@ -1,4 +1,4 @@
-//! What asks for positions in a text or gives them, and where a value is in a list.
+//! Index-based string functions, and `indexOf` and `lastIndexOf` on lists.
 
 use std::ops::Range;
 
@@ -27,7 +27,7 @@ pub(super) fn substring<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'
     budget.charge_text(text.len())?;
     if let Some(end) = end.filter(|end| *end < start) {
         return Err(wrong(format!(
-            "the end \"{end}\" of a part is before its start \"{start}\""
+            "substring end {end} is before start {start}"
         )));
     }
     let end = end.map_or(Ok(text.len()), |end| place(text, end))?;
@@ -51,7 +51,8 @@ pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answ
         [Value::String(text), Value::String(part)] => {
             budget.charge_text(text.len())?;
             let end = count(text);
-            // The last place where anything begins is the last character; where nothing begins, the end.
+            // A non-empty match starts at the last character at the latest; the empty string
+            // matches at the end.
             let from = if part.is_empty() {
                 end
             } else {
@@ -68,8 +69,8 @@ pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answ
     Ok(Value::Int(found))
 }
 
-/// Where a part begins first, from a position on. As in Kubernetes the empty part is found at the
-/// position asked for, wherever that is.
+/// Returns the index of the first match at or after `from`. As in Kubernetes, the empty string
+/// matches at `from`, even if that is out of range.
 fn first(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, Failure> {
     if part.is_empty() {
         return Ok(from);
@@ -84,7 +85,7 @@ fn first(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, 
     }))
 }
 
-/// Where a part begins last, up to a position.
+/// Returns the index of the last match that starts at or before `from`.
 fn last(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, Failure> {
     if part.is_empty() {
         return Ok(from);
@@ -93,7 +94,7 @@ fn last(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, F
     let Some(start) = searched(text, from)? else {
         return Ok(-1);
     };
-    // What begins at the position may reach as far as the part is long.
+    // A match that starts at `from` extends past it by the length of the substring.
     let mut end = start.saturating_add(part.len()).min(text.len());
     while !text.is_char_boundary(end) {
         end -= 1;
@@ -102,14 +103,15 @@ fn last(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, F
     Ok(found.map_or(-1, |at| count(text.get(..at).unwrap_or_default())))
 }
 
-/// The byte a search begins at, when there is a character; before the first there is nothing to search.
+/// Returns the byte offset at which a search starts, or `None` past the last character. A negative
+/// index is an error.
 fn searched(text: &str, from: i64) -> Result<Option<usize>, Failure> {
     let from = usize::try_from(from)
-        .map_err(|_| wrong(format!("a search cannot begin at position \"{from}\"")))?;
+        .map_err(|_| wrong(format!("search index must not be negative, got {from}")))?;
     Ok(text.char_indices().nth(from).map(|(byte, _)| byte))
 }
 
-/// The byte a position is at, from the first character to right after the last.
+/// Converts a character index to a byte offset. The index may equal the length.
 fn place(text: &str, at: i64) -> Result<usize, Failure> {
     let ends = text.char_indices().map(|(byte, _)| byte);
     usize::try_from(at)
@@ -118,17 +120,16 @@ fn place(text: &str, at: i64) -> Result<usize, Failure> {
         .ok_or_else(|| {
             let length = count(text);
             wrong(format!(
-                "position \"{at}\" is not in a text of {length} characters"
+                "index {at} is out of range for a string of length {length}"
             ))
         })
 }
 
-/// How many characters a text has.
 fn count(text: &str) -> i64 {
     i64::try_from(text.chars().count()).unwrap_or(i64::MAX)
 }
 
-/// The first of these places of a list that holds the value.
+/// Returns the first of `indices` at which the list contains `value`, or -1.
 fn among(
     list: &List<'_>,
     value: &Value<'_>,
@@ -148,7 +149,7 @@ fn among(
 }
 
 impl Text<'_> {
-    /// The text between two bytes. What is borrowed stays so.
+    /// Returns a byte range of the string. A borrowed string stays borrowed.
     pub(super) fn part(&self, range: Range<usize>) -> Self {
         match self {
             Self::Borrowed(text) => Self::Borrowed(text.get(range).unwrap_or_default()),

@@ -1,4 +1,4 @@
-//! Lists taken as sets: how often and where a value is in them does not count.
+//! Set operations on lists, which ignore order and duplicates.
 
 use super::elements::among;
 use super::{Function, function};
@@ -9,7 +9,7 @@ use crate::cel::value::Value;
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["sets.contains(list(A), list(A)) -> bool"],
-        "Whether a list holds every value of another.",
+        "Whether the first list contains every element of the second.",
         contains,
     )
     .shown(&[
@@ -23,7 +23,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["sets.equivalent(list(A), list(A)) -> bool"],
-        "Whether two lists hold the same values.",
+        "Whether two lists contain the same elements, ignoring order and duplicates.",
         equivalent,
     )
     .shown(&[
@@ -38,7 +38,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["sets.intersects(list(A), list(A)) -> bool"],
-        "Whether two lists have a value in common.",
+        "Whether two lists have an element in common.",
         intersects,
     )
     .shown(&[

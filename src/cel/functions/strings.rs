@@ -1,7 +1,7 @@
-//! Texts. Positions and lengths count characters (Unicode code points), never bytes.
+//! String functions. Indices and lengths count characters (Unicode code points), never bytes.
 //!
-//! `indexOf` and `lastIndexOf` are functions of lists too: their rows stand here, once, and
-//! `positions` looks at what they are called on. A text has no `reverse`: Kubernetes does not have it.
+//! `indexOf` and `lastIndexOf` also apply to lists: they are declared once, here, and `positions`
+//! dispatches on the receiver. Strings have no `reverse`, because Kubernetes has none.
 
 use super::{Function, function, pieces, positions};
 use crate::cel::budget::{Answer, Budget, Failure};
@@ -10,7 +10,7 @@ use crate::cel::value::Value;
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["<string>.startsWith(string) -> bool"],
-        "Whether a text begins with another.",
+        "Whether the string starts with the prefix.",
         starts_with,
     )
     .shown(&[
@@ -19,7 +19,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.endsWith(string) -> bool"],
-        "Whether a text ends with another.",
+        "Whether the string ends with the suffix.",
         ends_with,
     )
     .shown(&[
@@ -28,7 +28,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.contains(string) -> bool"],
-        "Whether a text holds another.",
+        "Whether the string contains the substring.",
         contains,
     )
     .shown(&[
@@ -37,7 +37,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.charAt(int) -> string"],
-        "The character at a position; nothing right after the last, an error elsewhere.",
+        "The character at an index. An index equal to the length yields the empty string; any other index out of range is an error.",
         positions::char_at,
     )
     .shown(&[
@@ -51,7 +51,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.indexOf(string, int) -> int",
             "<list(A)>.indexOf(A) -> int",
         ],
-        "Where a text, or a value of a list, is found first, or first from a position on; -1 when it is not. The empty text is where the search begins.",
+        "The index of the first occurrence of a substring or list element, or -1. A string search can start at a given index. The empty string matches where the search starts.",
         positions::index_of,
     )
     .shown(&[
@@ -71,7 +71,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.lastIndexOf(string, int) -> int",
             "<list(A)>.lastIndexOf(A) -> int",
         ],
-        "Where a text, or a value of a list, is found last, or begins last up to a position; -1 when it is not. The empty text is where the search begins.",
+        "The index of the last occurrence of a substring or list element, or -1. A string search can be limited to matches that start at or before a given index. The empty string matches where the search starts.",
         positions::last_index_of,
     )
     .shown(&[
@@ -86,7 +86,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.substring(int) -> string",
             "<string>.substring(int, int) -> string",
         ],
-        "The part of a text from a position on, or up to another, which is not in it.",
+        "The substring from the start index (inclusive) to the end of the string or to the end index (exclusive).",
         positions::substring,
     )
     .shown(&[
@@ -97,7 +97,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.lowerAscii() -> string"],
-        "A text with the letters A to Z made small.",
+        "The string with the letters A to Z converted to lowercase.",
         lower_ascii,
     )
     .shown(&[
@@ -106,7 +106,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.upperAscii() -> string"],
-        "A text with the letters a to z made capital.",
+        "The string with the letters a to z converted to uppercase.",
         upper_ascii,
     )
     .shown(&[
@@ -115,7 +115,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<string>.trim() -> string"],
-        "A text without the white space at its ends.",
+        "The string without leading and trailing whitespace.",
         trim,
     )
     .shown(&[("'  \\ttrim\\n    '.trim()", "\"trim\"")]),
@@ -124,7 +124,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.replace(string, string) -> string",
             "<string>.replace(string, string, int) -> string",
         ],
-        "A text with another put for what it holds: everywhere, or at the first so many places.",
+        "Replaces all occurrences of a substring, or at most the given number.",
         pieces::replace,
     )
     .shown(&[
@@ -139,7 +139,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.split(string) -> list(string)",
             "<string>.split(string, int) -> list(string)",
         ],
-        "The parts of a text between separators: all, or so many, the last with all that is left. The empty separator parts all characters.",
+        "Splits the string at a separator. With a limit, the last part holds the remainder. An empty separator splits into characters.",
         pieces::split,
     )
     .shown(&[
@@ -166,7 +166,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.join() -> string",
             "<list(string)>.join(string) -> string",
         ],
-        "The texts of a list as one, with or without another between them.",
+        "Concatenates a list of strings, with an optional separator.",
         pieces::join,
     )
     .shown(&[
@@ -177,7 +177,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["strings.quote(string) -> string"],
-        "A text in double quotes, with the escapes that an expression writes it with.",
+        "The string as a double-quoted CEL literal, with escapes.",
         quote,
     )
     .shown(&[
@@ -248,7 +248,7 @@ fn trim<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(Value::String(text.part(start..end)))
 }
 
-/// What is escaped, and how.
+/// Characters that are escaped, with their escape sequences.
 const ESCAPES: &[(char, &str)] = &[
     ('\u{7}', "\\a"),
     ('\u{8}', "\\b"),
@@ -261,7 +261,7 @@ const ESCAPES: &[(char, &str)] = &[
     ('"', "\\\""),
 ];
 
-/// The escape of a character that has one.
+/// Returns the escape sequence for a character, if it has one.
 pub(super) fn escape(of: char) -> Option<&'static str> {
     let found = ESCAPES.iter().find(|(own, _)| *own == of);
     found.map(|(_, escape)| *escape)
@@ -271,7 +271,7 @@ fn quote<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let [Value::String(text)] = args else {
         return Err(Failure::Unfit);
     };
-    // No character becomes longer than twice what it is, and two quotes are added.
+    // Escaping at most doubles the length, and two quotes are added.
     budget.charge_text(text.len().saturating_mul(2).saturating_add(2))?;
     let mut quoted = String::with_capacity(text.len().saturating_add(2));
     quoted.push('"');

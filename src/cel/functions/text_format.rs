@@ -1,6 +1,6 @@
-//! `format`, which puts values into a text, for readers of American English as Kubernetes has it:
-//! `%f` parts thousands with commas, and `%e` always has six decimals, its precision being the width
-//! that spaces fill it up to. A precision of more than 255 is refused; Kubernetes loses digits there.
+//! The string `format` function, with the American English locale that Kubernetes uses: `%f`
+//! separates thousands with commas, and `%e` always has six decimals and treats its precision as a
+//! width to pad with spaces. A precision above 255 is rejected; Kubernetes loses digits there.
 
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::types::Type;
@@ -11,7 +11,7 @@ use super::{Function, function, numerals, written};
 
 pub(super) const FUNCTIONS: &[Function] = &[function(
     &["<string>.format(list(dyn)) -> string"],
-    "A text with values put in the place of its clauses: %s for any value, %d for whole numbers and %b, %o, %x, %X for them in base 2, 8 and 16, %f and %e for doubles, %% for a percent sign. A precision stands after the percent sign, as in %.2f.",
+    "Substitutes values for formatting clauses: %s for any value, %d for integers, %b, %o, %x and %X for integers in base 2, 8 and 16, %f and %e for doubles, and %% for a percent sign. A precision follows the percent sign, as in %.2f.",
     format,
 )
 .shown(&[
@@ -55,13 +55,13 @@ pub(super) const FUNCTIONS: &[Function] = &[function(
     ),
 ])];
 
-/// Writes a value, with a precision when there is one; `Unfit` for a value of a type it does not take.
+/// Writes a value with an optional precision. Returns `Unfit` for an unsupported type.
 type Write = fn(&Value<'_>, Option<usize>, &mut Page<'_>) -> Result<(), Failure>;
 
-/// What a letter after the percent sign stands for.
+/// A formatting clause, identified by the letter after the percent sign.
 struct Clause {
     letter: char,
-    /// What it takes: in words, and by type.
+    /// Accepted types, as a description and as a predicate.
     takes: (&'static str, fn(&Type) -> bool),
     write: Write,
 }
@@ -75,24 +75,28 @@ const fn clause(letter: char, takes: (&'static str, fn(&Type) -> bool), write: W
 }
 
 const CLAUSES: &[Clause] = &[
-    clause('s', ("what has a text", has_text), written::plain),
-    clause('d', ("whole numbers", is_whole), numerals::decimal),
+    clause(
+        's',
+        ("values that convert to string", has_text),
+        written::plain,
+    ),
+    clause('d', ("integers", is_whole), numerals::decimal),
     clause('f', ("doubles", is_double), numerals::fixed),
     clause('e', ("doubles", is_double), numerals::scientific),
     clause(
         'b',
-        ("whole numbers and bools", is_whole_or_bool),
+        ("integers and bools", is_whole_or_bool),
         numerals::binary,
     ),
-    clause('o', ("whole numbers", is_whole), numerals::octal),
+    clause('o', ("integers", is_whole), numerals::octal),
     clause(
         'x',
-        ("whole numbers, texts and bytes", has_digits),
+        ("integers, strings and bytes", has_digits),
         numerals::hex,
     ),
     clause(
         'X',
-        ("whole numbers, texts and bytes", has_digits),
+        ("integers, strings and bytes", has_digits),
         numerals::upper_hex,
     ),
 ];
@@ -110,7 +114,7 @@ fn is_whole(kind: &Type) -> bool {
     matches!(kind, Type::Dyn | Type::Int | Type::Uint)
 }
 
-/// Texts are among them for what has no digits, as `'NaN'`.
+/// Strings are accepted for the non-finite values, such as `'NaN'`.
 fn is_double(kind: &Type) -> bool {
     matches!(kind, Type::Dyn | Type::Double | Type::String)
 }
@@ -123,7 +127,7 @@ fn has_digits(kind: &Type) -> bool {
     is_whole(kind) || matches!(kind, Type::String | Type::Bytes)
 }
 
-/// A part of a format.
+/// A segment of a format string.
 enum Piece<'f> {
     Text(&'f str),
     Clause(&'static Clause, Option<usize>),
@@ -151,7 +155,7 @@ fn format<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
 }
 
 impl Clause {
-    /// The failure to write a value.
+    /// Replaces a type mismatch with an error that names the clause.
     fn refused(&self, value: &Value<'_>, failure: Failure) -> Failure {
         match failure {
             Failure::Unfit => self.unfit(value.type_name()),
@@ -169,11 +173,11 @@ impl Clause {
 
 fn missing(values: usize) -> Failure {
     wrong(format!(
-        "the format has more clauses than values, of which there are {values}"
+        "format string has more clauses than arguments ({values} given)"
     ))
 }
 
-/// Refuses a format that does not take exactly as many values as there are, of these types.
+/// Checks that a format string takes exactly the given number and types of arguments.
 pub(in crate::cel) fn check_clauses(format: &str, kinds: &[Type]) -> Result<(), Failure> {
     let mut left = kinds.iter();
     let mut rest = format;
@@ -189,13 +193,13 @@ pub(in crate::cel) fn check_clauses(format: &str, kinds: &[Type]) -> Result<(), 
     match (kinds.len(), left.len()) {
         (_, 0) => Ok(()),
         (values, more) => Err(wrong(format!(
-            "the format takes {} values, but there are {values}",
+            "wrong number of format arguments: expected {}, got {values}",
             values - more
         ))),
     }
 }
 
-/// The next part of a format and what is left, unless nothing is.
+/// Returns the next segment of a format string and the remainder, or `None` at the end.
 fn next(format: &str) -> Result<Option<(Piece<'_>, &str)>, Failure> {
     let Some(after) = format.strip_prefix('%') else {
         let (text, left) = format.split_at(format.find('%').unwrap_or(format.len()));
@@ -206,14 +210,14 @@ fn next(format: &str) -> Result<Option<(Piece<'_>, &str)>, Failure> {
     }
     let (precision, after) = precision(after)?;
     let mut letters = after.chars();
-    let letter = letters
-        .next()
-        .ok_or_else(|| wrong("the format ends inside a clause: \"%%\" is a percent sign"))?;
+    let letter = letters.next().ok_or_else(|| {
+        wrong("format string ends inside a clause; use \"%%\" for a percent sign")
+    })?;
     let found = CLAUSES.iter().find(|clause| clause.letter == letter);
     let clause = found.ok_or_else(|| {
         let letters: String = CLAUSES.iter().map(|clause| clause.letter).collect();
         wrong(format!(
-            "\"%{letter}\" is no clause of a format: \"%\" takes one of \"{letters}%\""
+            "unrecognized formatting clause \"%{letter}\"; \"%\" must be followed by one of \"{letters}%\""
         ))
     })?;
     Ok(Some((Piece::Clause(clause, precision), letters.as_str())))
@@ -227,7 +231,7 @@ fn precision(after: &str) -> Result<(Option<usize>, &str), Failure> {
     let (digits, rest) = after.split_at(end.unwrap_or(after.len()));
     let read = digits.parse::<u8>().map_err(|_| {
         wrong(format!(
-            "\"{digits}\" is no precision: it takes a number from 0 to 255"
+            "invalid precision \"{digits}\"; expected a number from 0 to 255"
         ))
     })?;
     Ok((Some(usize::from(read)), rest))
@@ -273,7 +277,7 @@ mod tests {
         let failure = written("%d %d", &[Value::Int(1)]).unwrap_err();
         assert_eq!(
             failure.to_string(),
-            "the format has more clauses than values, of which there are 1"
+            "format string has more clauses than arguments (1 given)"
         );
     }
 

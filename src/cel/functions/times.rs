@@ -1,4 +1,4 @@
-//! Instants and spans of time.
+//! Timestamps and durations.
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
@@ -10,7 +10,8 @@ use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::instant::{Instant, Shown};
 use crate::cel::value::Value;
 
-/// The signatures of what is read of an instant, and of a duration where it is named.
+/// Expands to the signatures of a timestamp accessor, and optionally of the duration accessor with
+/// the same name.
 macro_rules! reads {
     ($name:literal $(, $duration:literal)?) => {
         &[
@@ -28,7 +29,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "timestamp(int) -> timestamp",
             "timestamp(string) -> timestamp",
         ],
-        "The instant that a text has as RFC 3339 writes it, or so many seconds after 1970 began.",
+        "Converts an RFC 3339 string or Unix seconds to a timestamp.",
         timestamp,
     )
     .shown(&[
@@ -42,7 +43,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "duration(int) -> duration",
             "duration(string) -> duration",
         ],
-        "The span of time that a text has in the units h, m, s, ms, us and ns. A whole number is declared and always an error, as in Kubernetes.",
+        "Parses a duration with the units h, m, s, ms, us and ns. As in Kubernetes, the int overload is declared but always fails.",
         duration,
     )
     .shown(&[
@@ -52,37 +53,37 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Checked),
     function(
         reads!("getFullYear"),
-        "The year of an instant, in UTC or in a zone.",
+        "The year of a timestamp, in UTC or the given time zone.",
         |args, budget| of_instant(args, budget, Shown::year),
     )
     .shown(&[("timestamp('2026-11-21T10:00:00Z').getFullYear()", "2026")]),
     function(
         reads!("getMonth"),
-        "The month of an instant, in UTC or in a zone; January is 0.",
+        "The month of a timestamp, in UTC or the given time zone; January is 0.",
         |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().month()) - 1),
     )
     .shown(&[("timestamp('2026-11-21T10:00:00Z').getMonth()", "10")]),
     function(
         reads!("getDate"),
-        "The day of the month of an instant, in UTC or in a zone; the first is 1.",
+        "The one-based day of the month, in UTC or the given time zone.",
         |args, budget| of_instant(args, budget, |at| at.in_its_year().day().into()),
     )
     .shown(&[("timestamp('2026-11-21T10:00:00Z').getDate()", "21")]),
     function(
         reads!("getDayOfMonth"),
-        "The day of the month of an instant, in UTC or in a zone; the first is 0.",
+        "The zero-based day of the month, in UTC or the given time zone.",
         |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().day()) - 1),
     )
     .shown(&[("timestamp('2026-11-21T10:00:00Z').getDayOfMonth()", "20")]),
     function(
         reads!("getDayOfYear"),
-        "The day of the year of an instant, in UTC or in a zone; the first is 0.",
+        "The zero-based day of the year, in UTC or the given time zone.",
         |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().day_of_year()) - 1),
     )
     .shown(&[("timestamp('2026-02-01T10:00:00Z').getDayOfYear()", "31")]),
     function(
         reads!("getDayOfWeek"),
-        "The day of the week of an instant, in UTC or in a zone; Sunday is 0.",
+        "The day of the week, in UTC or the given time zone; Sunday is 0.",
         |args, budget| {
             of_instant(args, budget, |at| at.in_its_year().weekday().to_sunday_zero_offset().into())
         },
@@ -90,7 +91,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .shown(&[("timestamp('2026-11-21T10:00:00Z').getDayOfWeek()", "6")]),
     function(
         reads!("getHours", "duration"),
-        "The hour of an instant, in UTC or in a zone, or all the hours of a duration.",
+        "The hour of a timestamp, in UTC or the given time zone, or the total hours of a duration.",
         |args, budget| of_either(args, budget, 3_600_000_000_000, DateTime::hour),
     )
     .shown(&[
@@ -100,7 +101,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         reads!("getMinutes", "duration"),
-        "The minute of an instant, in UTC or in a zone, or all the minutes of a duration.",
+        "The minute of a timestamp, in UTC or the given time zone, or the total minutes of a duration.",
         |args, budget| of_either(args, budget, 60_000_000_000, DateTime::minute),
     )
     .shown(&[
@@ -109,7 +110,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         reads!("getSeconds", "duration"),
-        "The second of an instant, in UTC or in a zone, or all the seconds of a duration.",
+        "The second of a timestamp, in UTC or the given time zone, or the total seconds of a duration.",
         |args, budget| of_either(args, budget, 1_000_000_000, DateTime::second),
     )
     .shown(&[
@@ -118,7 +119,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         reads!("getMilliseconds", "duration"),
-        "The milliseconds of the second of an instant, or all the milliseconds of a duration.",
+        "The millisecond of a timestamp, or the total milliseconds of a duration.",
         milliseconds,
     )
     .shown(&[
@@ -140,7 +141,7 @@ fn timestamp<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     instant.map(Value::Timestamp).ok_or_else(|| {
         let given: String = args.iter().map(written).collect();
         wrong(format!(
-            "{given} is no instant of the years 1 to 9999, such as \"2026-11-21T10:00:00Z\""
+            "{given} is not a timestamp in the years 1 to 9999, such as \"2026-11-21T10:00:00Z\""
         ))
     })
 }
@@ -148,9 +149,9 @@ fn timestamp<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
 fn duration<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     match args {
         [Value::Duration(nanos)] => Ok(Value::Duration(*nanos)),
-        // Kubernetes declares it, and has no answer.
+        // Kubernetes declares this overload but does not implement it.
         [Value::Int(number)] => Err(wrong(format!(
-            "{number} is not a duration; write one such as \"90s\", with its unit"
+            "{number} is not a duration; use a string with a unit, such as \"90s\""
         ))),
         [Value::String(text)] => {
             budget.charge_text(text.len())?;
@@ -163,7 +164,7 @@ fn duration<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     }
 }
 
-/// What calendar and clock show at an instant, in UTC or in a zone.
+/// Returns the civil time of the timestamp argument, in UTC or the given time zone.
 fn shown(args: &[Value<'_>], budget: &mut Budget) -> Result<Shown, Failure> {
     match args {
         [Value::Timestamp(instant)] => Ok(instant.shown_at(0)),
@@ -175,7 +176,8 @@ fn shown(args: &[Value<'_>], budget: &mut Budget) -> Result<Shown, Failure> {
     }
 }
 
-/// How many seconds a zone is east of UTC at an instant; a zone is a name or hours and minutes.
+/// Returns a time zone's offset at `at`, in seconds east of UTC. `zone` is a name, or hours and
+/// minutes.
 fn offset(zone: &str, at: Instant) -> Result<i32, Failure> {
     if zone.is_empty() {
         return Ok(0);
@@ -184,7 +186,7 @@ fn offset(zone: &str, at: Instant) -> Result<i32, Failure> {
         let east = fixed(hours, minutes);
         return east.ok_or_else(|| {
             let zone = written(&Value::text(zone));
-            wrong(format!("{zone} is no offset from UTC such as \"+02:00\""))
+            wrong(format!("{zone} is not a UTC offset such as \"+02:00\""))
         });
     }
     let zone = calendar::zone(zone).map_err(|error| wrong(error.to_string()))?;
@@ -192,7 +194,7 @@ fn offset(zone: &str, at: Instant) -> Result<i32, Failure> {
     Ok(zone.to_offset(at).seconds())
 }
 
-/// The seconds of an offset of hours, with or without a sign, and minutes.
+/// Parses optionally signed hours and minutes into an offset in seconds.
 fn fixed(hours: &str, minutes: &str) -> Option<i32> {
     let (count, minutes): (i32, i32) = (hours.parse().ok()?, minutes.parse().ok()?);
     let within = (-24..=24).contains(&count) && (0..60).contains(&minutes);
@@ -221,8 +223,8 @@ fn of_either<'a>(
     Ok(Value::Int(read(shown.in_its_year()).into()))
 }
 
-/// How many whole units there are in so many nanoseconds, as Go counts them: through a float, which
-/// makes the next of a number that is nearly there.
+/// Returns the number of complete units in `nanos`. Like Go it goes through a float, so a value
+/// just below the next unit can round up.
 #[expect(
     clippy::cast_precision_loss,
     clippy::cast_possible_truncation,
@@ -340,7 +342,7 @@ mod tests {
         assert_eq!(count("getMinutes", 5_400_000_000_000), 90);
         assert_eq!(count("getSeconds", -2_900_000_000), -2);
         assert_eq!(count("getMilliseconds", -2_900_000_000), -2_900);
-        // 9223372036.854775807 seconds are a float that has fewer digits.
+        // A float cannot represent 9223372036.854775807 seconds exactly.
         assert_eq!(count("getSeconds", i64::MAX), 9_223_372_036);
         assert_eq!(
             count("getSeconds", 8_589_934_592_999_999_999),
@@ -373,7 +375,7 @@ mod tests {
         let error = call("timestamp", &[Value::text("soon")])
             .unwrap_err()
             .to_string();
-        assert!(error.starts_with("\"soon\" is no instant"), "{error}");
+        assert!(error.starts_with("\"soon\" is not a timestamp"), "{error}");
         let error = call("duration", &[Value::text("1d")])
             .unwrap_err()
             .to_string();

@@ -1,4 +1,5 @@
-//! Versions, as semver.org has them. What compares them compares quantities too and stands there.
+//! Semantic versions, as defined by semver.org. The comparison functions are shared with quantities
+//! and declared in `quantity`.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -8,7 +9,7 @@ use super::{Function, Literal, function};
 use crate::cel::budget::wrong;
 use crate::cel::{Answer, Budget, Failure, Value};
 
-/// A version. What follows its `+` tells no two apart.
+/// A semantic version. Build metadata, after the `+`, is ignored in comparisons.
 #[derive(Debug, Clone)]
 pub struct Version(semver::Version);
 
@@ -21,8 +22,8 @@ impl PartialEq for Version {
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["semver(string) -> Semver", "semver(string, bool) -> Semver"],
-        "The version that a text writes. With `true` the text may begin with `v`, have zeros before its numbers \
-         and lack the last or the last two of them.",
+        "Parses a semantic version. With `true`, the string may have a `v` prefix and leading \
+         zeros, and may omit the patch or the minor and patch numbers.",
         semver,
     )
     .shown(&[
@@ -35,7 +36,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["isSemver(string) -> bool", "isSemver(string, bool) -> bool"],
-        "Whether `semver` reads a text.",
+        "Whether `semver` accepts the string.",
         is_semver,
     )
     .shown(&[
@@ -48,37 +49,39 @@ pub(super) const FUNCTIONS: &[Function] = &[
         ("isSemver('01.01.01', true)", "true"),
     ])
     .literal(Literal::Folded),
-    function(&["<Semver>.major() -> int"], "The first number of a version.", major)
+    function(&["<Semver>.major() -> int"], "The major version.", major)
         .shown(&[("semver('1.2.3').major()", "1")]),
-    function(&["<Semver>.minor() -> int"], "The second number of a version.", minor)
+    function(&["<Semver>.minor() -> int"], "The minor version.", minor)
         .shown(&[("semver('1.2.3').minor()", "2")]),
-    function(&["<Semver>.patch() -> int"], "The third number of a version.", patch)
+    function(&["<Semver>.patch() -> int"], "The patch version.", patch)
         .shown(&[("semver('1.2.3').patch()", "3")]),
 ];
 
 impl Version {
     fn read(text: &str) -> Option<Self> {
         let version = semver::Version::parse(text).ok()?;
-        // The crate takes numbers of any length here, Kubernetes those of 64 bits.
+        // The `semver` crate accepts numeric pre-release identifiers of any length; Kubernetes
+        // limits them to 64 bits.
         let numeric = |part: &str| part.bytes().all(|letter| letter.is_ascii_digit());
         let mut parts = version.pre.split('.').filter(|part| !part.is_empty());
         let fits = parts.all(|part| !numeric(part) || part.parse::<u64>().is_ok());
         fits.then_some(Self(version))
     }
 
-    /// Which of the two comes first.
+    /// Compares by semver precedence.
     fn rank(&self, other: &Self) -> Ordering {
         self.0.cmp_precedence(&other.0)
     }
 
-    /// Which of the two comes first, paid for.
+    /// Compares by semver precedence and charges for it.
     pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
         budget.charge_text(self.0.pre.len().min(other.0.pre.len()))?;
         Ok(self.rank(other))
     }
 }
 
-/// A text made a version: without its `v`, without zeros that lead a number, with all three numbers.
+/// Normalizes a version string: strips the `v` prefix and leading zeros, and fills in missing
+/// numbers.
 fn normal(text: &str) -> Option<String> {
     let text = text.strip_prefix('v').unwrap_or(text);
     let mut parts: Vec<String> = text.splitn(3, '.').map(without_zeros).collect();
@@ -101,7 +104,7 @@ fn semver<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let (text, version) = read(given, budget)?;
     let why = || {
         wrong(format!(
-            "'{text}' is no semantic version: three numbers as in 1.2.3 or 1.2.3-rc.1 are"
+            "'{text}' is not a semantic version such as 1.2.3 or 1.2.3-rc.1"
         ))
     };
     let version = version.ok_or_else(why)?;
@@ -125,7 +128,7 @@ fn patch<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     number(given, budget, |version| version.patch)
 }
 
-/// The text that is given, and the version it writes, if it writes one.
+/// Returns the string argument and, if it is valid, the parsed version.
 fn read<'v>(
     given: &'v [Value<'_>],
     budget: &mut Budget,
@@ -144,7 +147,8 @@ fn read<'v>(
     Ok((text, version))
 }
 
-/// A number of the version that is given. As in Kubernetes, one of more than 63 bits comes out negative.
+/// Returns one number of the version argument. As in Kubernetes, a number above 63 bits wraps to
+/// negative.
 fn number<'a>(
     given: &[Value<'a>],
     budget: &mut Budget,
@@ -157,7 +161,7 @@ fn number<'a>(
     Ok(Value::Int(of(version).cast_signed()))
 }
 
-/// A version, paid for.
+/// Extracts the version from a value and charges one step.
 fn version<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<&'v Version, Failure> {
     let Value::Opaque(opaque) = value else {
         return Err(Failure::Unfit);
@@ -192,7 +196,7 @@ mod tests {
             "1.2.3-0a",
             "18446744073709551615.0.0",
         ] {
-            assert!(given(text, false).is_some(), "{text:?} is a version");
+            assert!(given(text, false).is_some(), "{text:?} should parse");
         }
         for text in [
             "",
@@ -212,7 +216,7 @@ mod tests {
             "1..3",
             "1.2.3-é",
         ] {
-            assert!(given(text, false).is_none(), "{text:?} is no version");
+            assert!(given(text, false).is_none(), "{text:?} should not parse");
         }
     }
 
@@ -229,14 +233,14 @@ mod tests {
             assert_eq!(
                 given(text, true),
                 given(normal, false),
-                "{text} is {normal}"
+                "{text} should normalize to {normal}"
             );
-            assert!(given(text, true).is_some(), "{text} is a version");
+            assert!(given(text, true).is_some(), "{text} should parse");
         }
         for text in [
             "", "v", "vv1.2.3", "1.2-rc", "1+b", " 1.2.3", "1.2.3.4", "V1.2.3", ".1", "1.2.3-01",
         ] {
-            assert!(given(text, true).is_none(), "{text:?} is no version");
+            assert!(given(text, true).is_none(), "{text:?} should not parse");
         }
     }
 

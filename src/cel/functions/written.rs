@@ -1,4 +1,4 @@
-//! Values as texts, for `format`: as they are, and, within lists and maps, as an expression has them.
+//! Value formatting for `%s`: plain at the top level, and as CEL literals inside lists and maps.
 
 use std::borrow::Cow;
 
@@ -10,7 +10,7 @@ use crate::cel::value::Value;
 use super::conversions::string;
 use super::strings::escape;
 
-/// What is written, and what pays for it.
+/// An output buffer that charges every write to a cost budget.
 pub(super) struct Page<'b> {
     pub(super) text: String,
     pub(super) budget: &'b mut Budget,
@@ -46,7 +46,7 @@ pub(super) fn plain(
     }
 }
 
-/// What `string(value)` gives.
+/// Returns the result of `string(value)`.
 fn text(value: &Value<'_>, page: &mut Page<'_>) -> Result<String, Failure> {
     match string(std::slice::from_ref(value), page.budget)? {
         Value::String(text) => Ok(text.to_string()),
@@ -63,7 +63,7 @@ fn list(items: &List<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
     page.write("]")
 }
 
-/// The entries of a map in the order of their keys as they are written.
+/// Writes a map, with its entries sorted by formatted key.
 fn map(entries: &Map<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
     let mut written = Vec::with_capacity(entries.len());
     for (key, value) in entries.entries() {
@@ -82,7 +82,7 @@ fn map(entries: &Map<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
     page.write("}")
 }
 
-/// Writes a value that is in a list or map.
+/// Writes a list element, map key or map value.
 fn nested(value: &Value<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
     page.budget.charge(1)?;
     match value {
@@ -96,7 +96,7 @@ fn nested(value: &Value<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
             Failure::Unfit => {
                 let kind = value.type_name();
                 wrong(format!(
-                    "a value of type \"{kind}\" cannot be written as a text"
+                    "cannot format a value of type \"{kind}\" as a string"
                 ))
             }
             failure => failure,
@@ -104,7 +104,7 @@ fn nested(value: &Value<'_>, page: &mut Page<'_>) -> Result<(), Failure> {
     }
 }
 
-/// Writes a value by its text in quotes, with what stands before and after it.
+/// Writes the quoted string form of a value between `before` and `after`.
 fn call(before: &str, value: &Value<'_>, after: &str, page: &mut Page<'_>) -> Result<(), Failure> {
     let text = text(value, page)?;
     page.write(before)?;
@@ -112,7 +112,7 @@ fn call(before: &str, value: &Value<'_>, after: &str, page: &mut Page<'_>) -> Re
     page.write(after)
 }
 
-/// Writes a text in quotes.
+/// Writes a quoted string.
 fn quoted(text: &str, page: &mut Page<'_>) -> Result<(), Failure> {
     page.budget.charge_text(text.len())?;
     let quoted: String = text.chars().map(shape).collect();
@@ -121,7 +121,7 @@ fn quoted(text: &str, page: &mut Page<'_>) -> Result<(), Failure> {
     page.write("\"")
 }
 
-/// A character, or the escape of one that has no shape, as Go writes it in quotes.
+/// Returns a character as Go writes it in a quoted string, escaped unless it is printable.
 pub(super) fn shape(of: char) -> Cow<'static, str> {
     let code = u32::from(of);
     match escape(of) {
@@ -133,8 +133,8 @@ pub(super) fn shape(of: char) -> Cow<'static, str> {
     }
 }
 
-/// Whether a character can be seen, or is a space of ASCII. After a letter, so that marks have
-/// something to stand on, the standard library escapes all others.
+/// Whether a character is visible or an ASCII space. `escape_debug` escapes all others; the letter
+/// in front stops it from escaping combining marks.
 fn has_shape(character: char) -> bool {
     let shown = ['a', character].iter().collect::<String>();
     character == ' ' || character == '\'' || shown.escape_debug().count() == 2
@@ -231,7 +231,7 @@ mod tests {
         let failure = shown(&Value::list(vec![odd])).unwrap_err();
         assert_eq!(
             failure.to_string(),
-            "a value of type \"optional_type\" cannot be written as a text"
+            "cannot format a value of type \"optional_type\" as a string"
         );
         let bytes = Value::Bytes([0xff].as_slice().into());
         assert!(shown(&Value::list(vec![bytes])).is_err());

@@ -1,23 +1,23 @@
-//! Formats of fields: an identifier, bytes, a day, an instant.
+//! The `uuid`, `byte`, `date` and `datetime` formats.
 
 use jiff::civil::Date;
 
-/// What is wrong with a UUID, of any version, with its dashes or without.
+/// Validates a UUID of any version, with or without dashes.
 pub(super) fn uuid(text: &str) -> Vec<String> {
     refusal(is_uuid(text), "does not match the UUID format")
 }
 
-/// What is wrong with bytes in base64.
+/// Validates base64.
 pub(super) fn byte(text: &str) -> Vec<String> {
     refusal(is_base64(text), "invalid base64")
 }
 
-/// What is wrong with a day.
+/// Validates a date.
 pub(super) fn date(text: &str) -> Vec<String> {
     refusal(is_date(text), "invalid date")
 }
 
-/// What is wrong with an instant.
+/// Validates a timestamp.
 pub(super) fn datetime(text: &str) -> Vec<String> {
     refusal(is_datetime(text), "invalid datetime")
 }
@@ -60,14 +60,15 @@ fn is_date(text: &str) -> bool {
     }
 }
 
-/// Whether it is a day, `T` and a time. What stands behind a second `T` is not looked at, as in Kubernetes.
+/// Whether `text` is a date, `T` and a time. As in Kubernetes, anything after a second `T` is
+/// ignored.
 fn is_datetime(text: &str) -> bool {
     let lower = text.to_ascii_lowercase();
     let mut parts = lower.split('t');
     parts.next().is_some_and(is_date) && parts.next().is_some_and(is_time)
 }
 
-/// Whether it is a time with its zone, as in `10:00:00z` or `10:00:00.5+01:00`.
+/// Whether `text` is a time with a zone, such as `10:00:00z` or `10:00:00.5+01:00`.
 fn is_time(text: &str) -> bool {
     let Some((clock, rest)) = text.split_at_checked(8) else {
         return false;
@@ -91,7 +92,7 @@ fn is_fraction_and_zone(text: &str) -> bool {
     fraction.is_some_and(is_fraction)
 }
 
-/// Whether it is nothing, or digits behind any one letter.
+/// Whether `text` is empty, or is any character except a newline followed by digits.
 fn is_fraction(text: &str) -> bool {
     let mut letters = text.chars();
     match letters.next() {
@@ -113,7 +114,7 @@ fn is_offset(text: &str) -> bool {
     })
 }
 
-/// The number that a text of so many digits writes.
+/// Parses a number of exactly `digits` digits.
 fn number<N: std::str::FromStr>(text: &str, digits: usize) -> Option<N> {
     let fits = text.len() == digits && text.bytes().all(|digit| digit.is_ascii_digit());
     fits.then(|| text.parse().ok()).flatten()

@@ -1,4 +1,4 @@
-//! Named formats of Kubernetes: what texts in its objects must look like.
+//! The Kubernetes named formats library, which validates strings.
 
 mod names;
 mod encodings;
@@ -10,11 +10,11 @@ use super::opaque::Opaque;
 use super::{Function, Literal, function};
 use crate::cel::{Answer, Budget, Failure, Value};
 
-/// A format.
+/// A named format.
 #[derive(Debug)]
 pub struct Format {
     name: &'static str,
-    /// What is wrong with a text, in sentences; none for one that has the format.
+    /// Returns the validation errors for a string; empty if it is valid.
     validate: fn(&str) -> Vec<String>,
 }
 
@@ -53,7 +53,7 @@ static FORMATS: [Format; 13] = [
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["format.named(string) -> optional(Format)"],
-        "The format of that name, if there is one.",
+        "The format with the given name, as an optional.",
         named,
     )
     .shown(&[
@@ -64,7 +64,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["<Format>.validate(string) -> optional(list(string))"],
-        "What is wrong with a text, in sentences; nothing for one that has the format.",
+        "The validation errors for a string, or an empty optional if it is valid.",
         validate,
     )
     .shown(&[
@@ -79,7 +79,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["format.dns1123Label() -> Format"],
-        "Names of one part: lower-case letters, digits and `-`, at most 63, as of a namespace.",
+        "An RFC 1123 label, such as a namespace name: at most 63 lowercase letters, digits and `-`.",
         |given, _| constant(given, "dns1123Label"),
     )
     .shown(&[
@@ -95,7 +95,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.dns1123Subdomain() -> Format"],
-        "Names of parts with `.` between them, at most 253 letters, as of a pod.",
+        "An RFC 1123 subdomain, such as a pod name: labels separated by `.`, at most 253 characters.",
         |given, _| constant(given, "dns1123Subdomain"),
     )
     .shown(&[(
@@ -105,7 +105,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.dns1035Label() -> Format"],
-        "Names of one part that begin with a letter, as of a Service.",
+        "An RFC 1035 label, such as a Service name, which must start with a letter.",
         |given, _| constant(given, "dns1035Label"),
     )
     .shown(&[
@@ -118,7 +118,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.qualifiedName() -> Format"],
-        "Keys of labels: a name, perhaps behind a subdomain and `/`.",
+        "A label key: a name with an optional subdomain prefix and `/`.",
         |given, _| constant(given, "qualifiedName"),
     )
     .shown(&[(
@@ -128,7 +128,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.dns1123LabelPrefix() -> Format"],
-        "What a `dns1123Label` may begin with: it may end with `-`.",
+        "A prefix of a `dns1123Label`, which may end with `-`.",
         |given, _| constant(given, "dns1123LabelPrefix"),
     )
     .shown(&[(
@@ -138,7 +138,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.dns1123SubdomainPrefix() -> Format"],
-        "What a `dns1123Subdomain` may begin with: it may end with `-`.",
+        "A prefix of a `dns1123Subdomain`, which may end with `-`.",
         |given, _| constant(given, "dns1123SubdomainPrefix"),
     )
     .shown(&[(
@@ -148,7 +148,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.dns1035LabelPrefix() -> Format"],
-        "What a `dns1035Label` may begin with: it may end with `-`.",
+        "A prefix of a `dns1035Label`, which may end with `-`.",
         |given, _| constant(given, "dns1035LabelPrefix"),
     )
     .shown(&[(
@@ -158,7 +158,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.labelValue() -> Format"],
-        "Values of labels: nothing, or letters, digits, `-`, `_` and `.`, at most 63.",
+        "A label value: empty, or at most 63 letters, digits, `-`, `_` and `.`.",
         |given, _| constant(given, "labelValue"),
     )
     .shown(&[
@@ -171,7 +171,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.uri() -> Format"],
-        "URIs with a scheme, or paths that begin with `/`.",
+        "A URI with a scheme, or a path that starts with `/`.",
         |given, _| constant(given, "uri"),
     )
     .shown(&[
@@ -184,7 +184,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.uuid() -> Format"],
-        "UUIDs, with dashes or without.",
+        "A UUID, with or without dashes.",
         |given, _| constant(given, "uuid"),
     )
     .shown(&[
@@ -200,7 +200,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.byte() -> Format"],
-        "Bytes in base64.",
+        "Base64-encoded bytes.",
         |given, _| constant(given, "byte"),
     )
     .shown(&[
@@ -213,7 +213,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.date() -> Format"],
-        "Days, as in `2021-01-01`.",
+        "A date, such as `2021-01-01`.",
         |given, _| constant(given, "date"),
     )
     .shown(&[
@@ -226,7 +226,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["format.datetime() -> Format"],
-        "Instants, as in `2021-01-01T00:00:00Z`.",
+        "A timestamp, such as `2021-01-01T00:00:00Z`.",
         |given, _| constant(given, "datetime"),
     )
     .shown(&[
@@ -242,10 +242,10 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
 ];
 
-/// What the longest sentence of a format takes, apart from the text that it quotes.
+/// Upper bound on the length of a format's error messages, excluding the quoted input.
 const SENTENCES: usize = 1_000;
 
-/// How many letters a letter takes at most that is quoted.
+/// Maximum factor by which quoting expands the input.
 const QUOTED: usize = 4;
 
 fn constant<'a>(given: &[Value<'a>], name: &str) -> Answer<'a> {

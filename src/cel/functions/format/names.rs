@@ -1,7 +1,7 @@
-//! Names: labels and subdomains of DNS, names and values of labels. What is said of a wrong one is a
-//! value that rules can compare and pass on, so it is worded as Kubernetes words it.
+//! DNS labels and subdomains, and label keys and values. Rules can compare and return the error
+//! messages, so they match those of Kubernetes exactly.
 
-/// What each name must look like.
+/// The syntax of one kind of name, for error messages.
 struct Shape {
     says: &'static str,
     examples: &'static [&'static str],
@@ -43,12 +43,12 @@ const LABEL_VALUE: Shape = Shape {
     pattern: "(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?",
 };
 
-/// The longest label, of DNS and of objects.
+/// Maximum length of a DNS label, and of a label name or value.
 const LABEL_LENGTH: usize = 63;
-/// The longest subdomain.
+/// Maximum length of a subdomain.
 const SUBDOMAIN_LENGTH: usize = 253;
 
-/// What is wrong with a label of RFC 1123.
+/// Validates an RFC 1123 label.
 pub(super) fn label(text: &str) -> Vec<String> {
     let shape = match (is_label(text), is_subdomain(text)) {
         (true, _) => None,
@@ -61,7 +61,7 @@ pub(super) fn label(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// What is wrong with a subdomain of RFC 1123.
+/// Validates an RFC 1123 subdomain.
 pub(super) fn subdomain(text: &str) -> Vec<String> {
     let shape = (!is_subdomain(text)).then(|| SUBDOMAIN.refusal());
     too_long(text, SUBDOMAIN_LENGTH)
@@ -70,7 +70,7 @@ pub(super) fn subdomain(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// What is wrong with a label of RFC 1035.
+/// Validates an RFC 1035 label.
 pub(super) fn old_label(text: &str) -> Vec<String> {
     let fits = is_label(text) && text.starts_with(|letter: char| letter.is_ascii_lowercase());
     let shape = (!fits).then(|| OLD_LABEL.refusal());
@@ -80,7 +80,7 @@ pub(super) fn old_label(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// What is wrong with the value of a label.
+/// Validates a label value.
 pub(super) fn label_value(text: &str) -> Vec<String> {
     let fits = text.is_empty() || is_name(text);
     let shape = (!fits).then(|| LABEL_VALUE.refusal());
@@ -90,7 +90,7 @@ pub(super) fn label_value(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// What is wrong with the key of a label: a name, perhaps behind a subdomain and `/`.
+/// Validates a label key: a name with an optional subdomain prefix and `/`.
 pub(super) fn qualified_name(text: &str) -> Vec<String> {
     match text.split('/').collect::<Vec<_>>()[..] {
         [name] => name_part(name),
@@ -123,10 +123,10 @@ fn name_part(name: &str) -> Vec<String> {
     wrong.map(|why| format!("name part {why}")).collect()
 }
 
-/// What a name that more is to be appended to is judged by: what stands for it once that is done.
+/// Masks the trailing dash of a name prefix, so that it can be validated as a complete name.
 pub(super) fn completed(prefix: &str) -> String {
     match prefix.strip_suffix('-') {
-        // Kubernetes puts the letter in the place of the last two bytes.
+        // Kubernetes replaces the last two bytes with the letter.
         Some(rest) if !rest.is_empty() => {
             let kept = rest.len() - 1;
             format!("{}a", rest.get(..kept).unwrap_or(rest))
@@ -152,7 +152,7 @@ fn is_name(text: &str) -> bool {
     ends_and_holds(text, |letter| letter.is_ascii_alphanumeric(), b"-_.")
 }
 
-/// Whether a text begins and ends with such a letter, and has only such and some others between.
+/// Whether `text` starts and ends with an `allowed` byte and contains only those and `others`.
 fn ends_and_holds(text: &str, letters: fn(u8) -> bool, others: &[u8]) -> bool {
     let ends = [text.bytes().next(), text.bytes().next_back()];
     ends.into_iter().all(|end| end.is_some_and(letters))
@@ -162,7 +162,7 @@ fn ends_and_holds(text: &str, letters: fn(u8) -> bool, others: &[u8]) -> bool {
 }
 
 impl Shape {
-    /// What is said of a text that has another.
+    /// Returns the error message for a name that does not match.
     fn refusal(&self) -> String {
         let examples: Vec<_> = self
             .examples

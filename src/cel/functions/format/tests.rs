@@ -1,4 +1,5 @@
-//! Each format takes what Kubernetes takes, and refuses the rest in its words.
+//! Checks that each format accepts what Kubernetes accepts and rejects the rest with the same
+//! messages.
 
 use super::*;
 
@@ -7,7 +8,7 @@ fn wrong_with(name: &str, text: &str) -> Vec<String> {
     (format.validate)(text)
 }
 
-/// Texts that each format takes.
+/// Valid inputs for each format.
 const TAKEN: &[(&str, &[&str])] = &[
     ("dns1123Label", &["a", "my-name", "123-abc"]),
     ("dns1123Subdomain", &["a", "a.b", "1.2.3.4"]),
@@ -63,7 +64,7 @@ fn each_format_takes_its_own_texts() {
     }
 }
 
-/// Texts that each format refuses.
+/// Invalid inputs for each format.
 const REFUSED: &[(&str, &[&str])] = &[
     (
         "dns1123Label",

@@ -1,11 +1,11 @@
-//! URIs as Go reads them in a request: with a scheme, or a path from the root. What is said of a wrong
-//! one is a value that rules can compare and pass on, so it is worded as Go words it.
+//! Validates request URIs as Go does: a URI with a scheme, or an absolute path. Rules can compare
+//! and return the error messages, so they match those of Go exactly.
 
 use std::net::IpAddr;
 
 use super::super::written::shape;
 
-/// What is wrong with a URI.
+/// Validates a URI.
 pub(super) fn uri(text: &str) -> Vec<String> {
     match request(text) {
         Ok(()) => Vec::new(),
@@ -13,7 +13,7 @@ pub(super) fn uri(text: &str) -> Vec<String> {
     }
 }
 
-/// Where in a URI a text stands.
+/// The URI component being validated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Place {
     Host,
@@ -45,7 +45,7 @@ fn request(text: &str) -> Result<(), String> {
     }
 }
 
-/// The scheme, if there is one, and what follows it.
+/// Splits off the scheme, if there is one.
 fn scheme(text: &str) -> Result<(Option<&str>, &str), String> {
     let of_scheme = |letter: char| letter.is_ascii_alphanumeric() || "+-.".contains(letter);
     match text.split_once(':') {
@@ -90,7 +90,7 @@ fn check_host(host: &str) -> Result<(), String> {
     check(host, Place::Host)
 }
 
-/// Checks an address in brackets and the port behind it.
+/// Checks a bracketed IP literal and the port after it.
 fn check_literal(host: &str) -> Result<(), String> {
     let Some((address, port)) = host.rsplit_once(']') else {
         return Err("missing ']' in host".to_owned());
@@ -123,7 +123,7 @@ fn check_port(port: &str) -> Result<(), String> {
     ))
 }
 
-/// Checks the letters and escapes of a part.
+/// Checks the characters and percent escapes of a component.
 fn check(text: &str, place: Place) -> Result<(), String> {
     let mut rest = text.as_bytes();
     while let [letter, more @ ..] = rest {
@@ -139,7 +139,7 @@ fn check(text: &str, place: Place) -> Result<(), String> {
     Ok(())
 }
 
-/// What follows the escape that a text begins with.
+/// Checks the percent escape at the start of `text` and returns the rest.
 fn after_escape(text: &[u8], place: Place) -> Result<&[u8], String> {
     if let [_, high, low, rest @ ..] = text
         && let (Some(high), Some(low)) = (hex(*high), hex(*low))
@@ -164,12 +164,12 @@ fn may_be_escaped(letter: u8, place: Place) -> bool {
     }
 }
 
-/// Whether a letter may stand in a host unescaped.
+/// Whether a byte may appear unescaped in a host.
 fn of_host(letter: u8) -> bool {
     letter.is_ascii_alphanumeric() || b"-_.~!$&'()*+,;=:[]<>\"".contains(&letter)
 }
 
-/// A text in quotes as Go writes it, with the bytes that are no text as numbers.
+/// Quotes bytes as Go does, with invalid UTF-8 as hex escapes.
 fn quoted(text: &[u8]) -> String {
     let mut out = String::from('"');
     for chunk in text.utf8_chunks() {

@@ -1,4 +1,4 @@
-//! Ranges of IP addresses.
+//! CIDR ranges.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -10,23 +10,23 @@ use super::ip as address;
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::value::Value;
 
-/// A range, written with one of its addresses.
+/// A CIDR range. Host bits are preserved.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Cidr(IpNet);
 
 impl Cidr {
-    /// As it is written.
+    /// Formats the range in CIDR notation.
     pub(in crate::cel::functions) fn text(self) -> String {
         self.0.to_string()
     }
 }
 
-/// Reads a range.
+/// Parses a CIDR and charges for it.
 fn read(text: &str, budget: &mut Budget) -> Result<Cidr, Failure> {
     budget.charge_text(text.len())?;
     let no_range = || {
         wrong(format!(
-            "{text:?} is no range of IP addresses, such as 10.0.0.0/8 or 2001:db8::/32"
+            "{text:?} is not a CIDR such as 10.0.0.0/8 or 2001:db8::/32"
         ))
     };
     let (first, bits) = text.rsplit_once('/').ok_or_else(no_range)?;
@@ -35,14 +35,14 @@ fn read(text: &str, budget: &mut Budget) -> Result<Cidr, Failure> {
     IpNet::new(first, bits).map(Cidr).map_err(|_| no_range())
 }
 
-/// Reads how many bits a range has in common. A zero in front is none.
+/// Parses a prefix length. Leading zeros are rejected.
 fn length(text: &str) -> Option<u8> {
     let digits = text.bytes().all(|c| c.is_ascii_digit());
     let plain = digits && (text == "0" || !text.starts_with('0'));
     text.parse().ok().filter(|_| plain)
 }
 
-/// The range that a value is.
+/// Extracts the CIDR from an opaque value.
 fn range(opaque: &Opaque) -> Result<IpNet, Failure> {
     match opaque {
         Opaque::Cidr(Cidr(range)) => Ok(*range),
@@ -50,7 +50,7 @@ fn range(opaque: &Opaque) -> Result<IpNet, Failure> {
     }
 }
 
-/// The range that a function is called on.
+/// Returns the CIDR that the function is called on.
 fn own(args: &[Value<'_>]) -> Result<IpNet, Failure> {
     match args {
         [Value::Opaque(opaque), ..] => range(opaque),

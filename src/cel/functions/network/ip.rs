@@ -6,26 +6,26 @@ use super::super::opaque::Opaque;
 use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::value::Value;
 
-/// Reads an address.
+/// Parses an address and charges for it.
 pub(super) fn read(text: &str, budget: &mut Budget) -> Result<IpAddr, Failure> {
     budget.charge_text(text.len())?;
     parse(text)
 }
 
-/// Reads an address. An octet has no zero in front, and an address no zone.
+/// Parses an address. Leading zeros in octets, and zones, are rejected.
 fn parse(text: &str) -> Result<IpAddr, Failure> {
     match text.parse() {
         Ok(IpAddr::V6(address)) if address.to_ipv4_mapped().is_some() => Err(wrong(format!(
-            "{text:?} is an IPv4 address dressed as IPv6; write the IPv4 address"
+            "{text:?} is an IPv4-mapped IPv6 address; use the IPv4 address"
         ))),
         Ok(address) => Ok(address),
         Err(_) => Err(wrong(format!(
-            "{text:?} is no IP address, such as 10.0.0.1 or 2001:db8::1"
+            "{text:?} is not an IP address such as 10.0.0.1 or 2001:db8::1"
         ))),
     }
 }
 
-/// The address that a value is.
+/// Returns the address that the function is called on.
 fn address(args: &[Value<'_>]) -> Result<IpAddr, Failure> {
     let [Value::Opaque(opaque)] = args else {
         return Err(Failure::Unfit);
@@ -33,7 +33,7 @@ fn address(args: &[Value<'_>]) -> Result<IpAddr, Failure> {
     of(opaque)
 }
 
-/// The address that a value of a library is.
+/// Extracts the address from an opaque value.
 pub(super) fn of(opaque: &Opaque) -> Result<IpAddr, Failure> {
     match opaque {
         Opaque::Ip(address) => Ok(*address),
@@ -67,7 +67,7 @@ pub(super) fn family<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> 
     Ok(Value::Int(version))
 }
 
-/// Answers a question about an address.
+/// Applies a predicate to the receiver.
 fn asked<'a>(args: &[Value<'a>], budget: &mut Budget, is: fn(&IpAddr) -> bool) -> Answer<'a> {
     budget.charge(1)?;
     Ok(Value::Bool(is(&address(args)?)))

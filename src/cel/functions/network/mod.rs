@@ -1,4 +1,4 @@
-//! Addresses and ranges of addresses, without zones and without IPv4 dressed as IPv6.
+//! The Kubernetes IP and CIDR libraries. Zones and IPv4-mapped IPv6 addresses are rejected.
 
 pub(in crate::cel) mod cidr;
 pub(in crate::cel) mod ip;
@@ -8,7 +8,7 @@ use super::{Function, Literal, function};
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["ip(string) -> IP", "<CIDR>.ip() -> IP"],
-        "The IP address that a text is, or that a range is written with.",
+        "Parses an IP address, or returns the address part of a CIDR.",
         cidr::ip,
     )
     .shown(&[
@@ -22,7 +22,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["isIP(string) -> bool"],
-        "Whether a text is an IP address.",
+        "Whether the string is a valid IP address.",
         ip::is_ip,
     )
     .shown(&[
@@ -36,7 +36,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["ip.isCanonical(string) -> bool"],
-        "Whether an IP address is written in the one form that all agree on.",
+        "Whether the string is an IP address in canonical form.",
         ip::is_canonical,
     )
     .shown(&[
@@ -47,13 +47,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<IP>.family() -> int"],
-        "The version of an IP address, 4 or 6.",
+        "The address family, 4 or 6.",
         ip::family,
     )
     .shown(&[("ip('127.0.0.1').family()", "4"), ("ip('::1').family()", "6")]),
     function(
         &["<IP>.isUnspecified() -> bool"],
-        "Whether an IP address is the one of nobody, `0.0.0.0` or `::`.",
+        "Whether the address is unspecified: `0.0.0.0` or `::`.",
         ip::is_unspecified,
     )
     .shown(&[
@@ -64,7 +64,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<IP>.isLoopback() -> bool"],
-        "Whether an IP address is that of the machine itself, in `127.0.0.0/8` or `::1`.",
+        "Whether the address is a loopback address: in `127.0.0.0/8`, or `::1`.",
         ip::is_loopback,
     )
     .shown(&[
@@ -75,7 +75,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<IP>.isLinkLocalMulticast() -> bool"],
-        "Whether an IP address is that of a group on the link, in `224.0.0.0/24` or `ff02::/16`.",
+        "Whether the address is link-local multicast: in `224.0.0.0/24` or `ff02::/16`.",
         ip::is_link_local_multicast,
     )
     .shown(&[
@@ -86,7 +86,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<IP>.isLinkLocalUnicast() -> bool"],
-        "Whether an IP address is that of one on the link, in `169.254.0.0/16` or `fe80::/10`.",
+        "Whether the address is link-local unicast: in `169.254.0.0/16` or `fe80::/10`.",
         ip::is_link_local_unicast,
     )
     .shown(&[
@@ -97,7 +97,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<IP>.isGlobalUnicast() -> bool"],
-        "Whether an IP address is that of one anywhere: not unspecified, not of the machine, the link, a group or all. Private addresses count.",
+        "Whether the address is global unicast: not unspecified, loopback, link-local, multicast or broadcast. Private addresses are included.",
         ip::is_global_unicast,
     )
     .shown(&[
@@ -108,7 +108,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["cidr(string) -> CIDR"],
-        "The range of IP addresses that a text is, as in `10.0.0.0/8`.",
+        "Parses a CIDR, such as `10.0.0.0/8`.",
         cidr::cidr,
     )
     .shown(&[
@@ -119,7 +119,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["isCIDR(string) -> bool"],
-        "Whether a text is a range of IP addresses.",
+        "Whether the string is a valid CIDR.",
         cidr::is_cidr,
     )
     .shown(&[
@@ -133,7 +133,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<CIDR>.containsIP(IP) -> bool",
             "<CIDR>.containsIP(string) -> bool",
         ],
-        "Whether an IP address is in a range.",
+        "Whether the CIDR contains the IP address.",
         cidr::contains_ip,
     )
     .shown(&[
@@ -147,7 +147,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<CIDR>.containsCIDR(CIDR) -> bool",
             "<CIDR>.containsCIDR(string) -> bool",
         ],
-        "Whether all of another range is in a range.",
+        "Whether the CIDR fully contains another CIDR.",
         cidr::contains_cidr,
     )
     .shown(&[
@@ -158,7 +158,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<CIDR>.masked() -> CIDR"],
-        "A range written with its first address.",
+        "The CIDR with its host bits cleared.",
         cidr::masked,
     )
     .shown(&[
@@ -167,7 +167,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<CIDR>.prefixLength() -> int"],
-        "How many bits all addresses of a range have in common.",
+        "The prefix length in bits.",
         cidr::prefix_length,
     )
     .shown(&[

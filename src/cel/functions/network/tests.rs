@@ -1,4 +1,4 @@
-//! Addresses and ranges: what is one and what is none, and how they are written.
+//! Tests of parsing, formatting and containment for IP addresses and CIDRs.
 
 use super::*;
 use crate::cel::budget::{Budget, Failure};
@@ -9,7 +9,7 @@ fn ran<'a>(run: Run, args: &[Value<'a>]) -> Result<Value<'a>, Failure> {
     run(args, &mut Budget::new(1000))
 }
 
-/// How what a text is read as is written, if it is read.
+/// Parses `text` with `run` and formats the result. Returns `None` if parsing fails.
 fn written(run: Run, text: &str) -> Option<String> {
     match ran(run, &[Value::text(text)]) {
         Ok(Value::Opaque(opaque)) => opaque.as_text(),

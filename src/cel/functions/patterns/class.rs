@@ -1,15 +1,15 @@
-//! Characters and classes of characters in patterns.
+//! Characters and character classes in regular expressions.
 
 use super::scripts;
 use super::syntax::{Input, Refusal};
 
-/// A class in the syntax of the crate `regex`, and what it weighs.
+/// A character class in the syntax of the `regex` crate, with its weight.
 type Class = (String, usize);
 
-/// What a class by a property of Unicode weighs: it is hundreds of ranges.
+/// Weight of a Unicode property class, which expands to hundreds of ranges.
 const PROPERTY: usize = 100;
 
-/// The classes that have a letter. They know no letters and digits beyond ASCII.
+/// The Perl character classes. They are ASCII-only.
 const PERL: &[(char, &str)] = &[
     ('d', "[0-9]"),
     ('D', "[^0-9]"),
@@ -19,13 +19,13 @@ const PERL: &[(char, &str)] = &[
     ('W', "[^0-9A-Za-z_]"),
 ];
 
-/// The classes that have a name, as in `[[:alpha:]]`.
+/// The POSIX character classes, as in `[[:alpha:]]`.
 const POSIX: &[&str] = &[
     "alnum", "alpha", "ascii", "blank", "cntrl", "digit", "graph", "lower", "print", "punct",
     "space", "upper", "word", "xdigit",
 ];
 
-/// The characters that are written with a letter.
+/// Control characters with a single-letter escape.
 const CONTROLS: &[(char, char)] = &[
     ('a', '\u{7}'),
     ('f', '\u{c}'),
@@ -35,7 +35,7 @@ const CONTROLS: &[(char, char)] = &[
     ('v', '\u{b}'),
 ];
 
-/// A character that stands for itself.
+/// Formats a character so that it matches literally.
 pub(super) fn character(c: char) -> String {
     match c {
         c if c.is_ascii_alphanumeric() => c.to_string(),
@@ -43,7 +43,7 @@ pub(super) fn character(c: char) -> String {
     }
 }
 
-/// Reads a class after its `[`.
+/// Parses a class after its `[`.
 pub(super) fn bracketed(input: &mut Input<'_>) -> Result<Class, Refusal> {
     let mut class = String::from(if input.take("^") { "[^" } else { "[" });
     let mut weight = 2_usize;
@@ -58,7 +58,7 @@ pub(super) fn bracketed(input: &mut Input<'_>) -> Result<Class, Refusal> {
     Ok((class, weight))
 }
 
-/// Reads a character, a range or a class within a class.
+/// Parses a character, range or nested class within a class.
 fn item(input: &mut Input<'_>) -> Result<Class, Refusal> {
     if let Some(name) = named(input)? {
         return Ok((name, 2));
@@ -80,14 +80,14 @@ fn item(input: &mut Input<'_>) -> Result<Class, Refusal> {
     let to = single(input)?;
     if to < from {
         return Err(format!(
-            "the range {from:?} to {to:?} is the wrong way round"
+            "invalid character range {from:?} to {to:?}: start is after end"
         ));
     }
     let range = format!("{}-{}", character(from), character(to));
     Ok((range, 2))
 }
 
-/// Reads a class by its name, as `[:alpha:]` and `[:^alpha:]`.
+/// Parses a POSIX class, such as `[:alpha:]` or `[:^alpha:]`.
 fn named(input: &mut Input<'_>) -> Result<Option<String>, Refusal> {
     let inside = input.rest.strip_prefix("[:");
     let Some((name, rest)) = inside.and_then(|inside| inside.split_once(":]")) else {
@@ -95,7 +95,7 @@ fn named(input: &mut Input<'_>) -> Result<Option<String>, Refusal> {
     };
     if !POSIX.contains(&name.strip_prefix('^').unwrap_or(name)) {
         return Err(format!(
-            "there is no class `[:{name}:]`; there are {}",
+            "unknown POSIX class `[:{name}:]`; expected one of {}",
             POSIX.join(", ")
         ));
     }
@@ -103,16 +103,17 @@ fn named(input: &mut Input<'_>) -> Result<Option<String>, Refusal> {
     Ok(Some(format!("[[:{name}:]]")))
 }
 
-/// Reads one character of a class.
+/// Parses one character of a class.
 fn single(input: &mut Input<'_>) -> Result<char, Refusal> {
     match input.next() {
         Some('\\') => escape(input),
         Some(c) => Ok(c),
-        None => Err("a class is not closed with `]`".into()),
+        None => Err("missing closing `]`".into()),
     }
 }
 
-/// Reads a class after its backslash, if it is one: `\d` and the like, `\pL`, `\p{Greek}`.
+/// Parses a class escape after its backslash, such as `\d`, `\pL` or `\p{Greek}`. Returns `None`
+/// for any other escape.
 pub(super) fn escaped(input: &mut Input<'_>) -> Result<Option<Class>, Refusal> {
     let rest = input.rest;
     let letter = input.next();
@@ -126,7 +127,7 @@ pub(super) fn escaped(input: &mut Input<'_>) -> Result<Option<Class>, Refusal> {
     Ok(perl.map(|(_, class)| ((*class).to_owned(), 2)))
 }
 
-/// Reads the name of a property of Unicode.
+/// Parses the name of a Unicode property.
 fn property(input: &mut Input<'_>, outside: bool) -> Result<Class, Refusal> {
     let name = if input.take("{") {
         input.take_until("}").map(str::to_owned)
@@ -137,7 +138,9 @@ fn property(input: &mut Input<'_>, outside: bool) -> Result<Class, Refusal> {
     let plain = name.strip_prefix('^');
     let outside = outside != plain.is_some();
     let inside = scripts::property(plain.unwrap_or(&name)).ok_or_else(|| {
-        format!("there is no group of characters `{name}`; there are `Lu`, `Greek` and the like")
+        format!(
+            "unknown Unicode class `{name}`; expected a category or script such as `Lu` or `Greek`"
+        )
     })?;
     Ok((
         format!("[{}{inside}]", if outside { "^" } else { "" }),
@@ -145,22 +148,22 @@ fn property(input: &mut Input<'_>, outside: bool) -> Result<Class, Refusal> {
     ))
 }
 
-/// Reads a character after its backslash.
+/// Parses a character escape after its backslash.
 pub(super) fn escape(input: &mut Input<'_>) -> Result<char, Refusal> {
     let c = input
         .next()
-        .ok_or("nothing follows the last backslash; a backslash itself is `\\\\`")?;
+        .ok_or("trailing backslash; use `\\\\` for a literal backslash")?;
     let control = CONTROLS.iter().find(|(letter, _)| *letter == c);
     match (c, control) {
         (_, Some((_, control))) => Ok(*control),
         ('x', _) => hexadecimal(input),
         ('0'..='7', _) => octal(input, c),
         (c, _) if c.is_ascii_punctuation() || c.is_ascii_control() || c == ' ' => Ok(c),
-        (c, _) => Err(format!("`\\{c}` has no meaning")),
+        (c, _) => Err(format!("invalid escape sequence `\\{c}`")),
     }
 }
 
-/// Reads up to three digits. A single one other than 0 would be what a group matched before.
+/// Parses up to three octal digits. A single digit other than 0 would be a backreference.
 fn octal(input: &mut Input<'_>, first: char) -> Result<char, Refusal> {
     let mut digits = String::from(first);
     while let Some(digit @ '0'..='7') = input.rest.chars().next().filter(|_| digits.len() < 3) {
@@ -170,9 +173,7 @@ fn octal(input: &mut Input<'_>, first: char) -> Result<char, Refusal> {
     match digits.as_str() {
         "0" => Ok('\0'),
         digits if digits.len() > 1 => number(digits, 8),
-        digits => Err(format!(
-            "`\\{digits}` would be what a group matched before, which no pattern may ask"
-        )),
+        digits => Err(format!("backreference `\\{digits}` is not supported")),
     }
 }
 
@@ -187,10 +188,14 @@ fn hexadecimal(input: &mut Input<'_>) -> Result<char, Refusal> {
     }
 }
 
-/// The character of this number.
+/// Parses a code point in the given base.
 fn number(digits: &str, base: u32) -> Result<char, Refusal> {
     let plain = digits.chars().all(|c| c.is_digit(base));
     let number = u32::from_str_radix(digits, base).ok().filter(|_| plain);
     let c = number.and_then(char::from_u32);
-    c.ok_or_else(|| format!("`{digits}` is the number of no character; it is written as in `\\x7F` or `\\x{{10FFFF}}`"))
+    c.ok_or_else(|| {
+        format!(
+            "invalid code point `{digits}`; expected an escape such as `\\x7F` or `\\x{{10FFFF}}`"
+        )
+    })
 }

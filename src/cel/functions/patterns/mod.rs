@@ -14,18 +14,18 @@ use crate::cel::budget::{Answer, Budget, Failure, wrong};
 use crate::cel::value::{Text, Value};
 use syntax::Rewritten;
 
-/// How many bytes a compiled pattern may take.
+/// Maximum size of a compiled pattern, in bytes.
 const LARGEST: usize = 4 << 20;
-/// How much a pattern may weigh, in characters with its repetitions written out.
+/// Maximum weight of a pattern: its length in characters with repetitions expanded.
 const HEAVIEST: usize = 20_000;
-/// How far a search may look beyond the match that it finds, in bytes, for one step.
+/// Number of bytes that a search may scan past its match for one step of cost.
 const AHEAD: usize = 512;
 
 /// A compiled pattern.
 #[derive(Debug, Clone)]
 pub struct Pattern {
     regex: Regex,
-    /// How many characters it has when its repetitions are written out.
+    /// Length in characters with repetitions expanded.
     weight: usize,
 }
 
@@ -41,7 +41,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "matches(string, string) -> bool",
             "<string>.matches(string) -> bool",
         ],
-        "Whether a pattern matches somewhere in a text; `^` and `$` bind it to the ends.",
+        "Whether the regular expression matches anywhere in the string. Use `^` and `$` to anchor it.",
         matches,
     )
     .shown(&[
@@ -53,7 +53,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Pattern(1)),
     function(
         &["<string>.find(string) -> string"],
-        "The first part of a text that a pattern matches; empty where it matches none.",
+        "The first match of the regular expression, or the empty string if there is none.",
         find,
     )
     .shown(&[
@@ -67,7 +67,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.findAll(string) -> list(string)",
             "<string>.findAll(string, int) -> list(string)",
         ],
-        "The parts of a text that a pattern matches, one after the other; at most so many, where a limit of 0 or more is given.",
+        "All successive matches of the regular expression. A non-negative limit caps their number.",
         find_all,
     )
     .shown(&[
@@ -84,16 +84,16 @@ pub(in crate::cel) fn compile(text: &str) -> Result<Pattern, Failure> {
     build(&read(text)?, text)
 }
 
-/// A pattern in the syntax of the crate that matches it.
+/// Translates a pattern to the syntax of the `regex` crate and enforces the size limits.
 fn read(text: &str) -> Result<Rewritten, Failure> {
     let rewritten = match text.len() {
         0..=HEAVIEST => syntax::rewrite(text),
-        _ => return Err(wrong("a pattern is longer than 20,000 bytes")),
+        _ => return Err(wrong("regular expression is longer than 20,000 bytes")),
     };
     match rewritten {
         Ok(rewritten) if rewritten.weight > HEAVIEST => Err(refused(
             text,
-            "its repetitions amount to more than 20,000 characters",
+            "repetitions expand to more than 20,000 characters",
         )),
         rewritten => rewritten.map_err(|why| refused(text, &why)),
     }
@@ -103,16 +103,16 @@ fn build(read: &Rewritten, text: &str) -> Result<Pattern, Failure> {
     let mut builder = RegexBuilder::new(&read.text);
     let regex = builder.size_limit(LARGEST).build();
     Ok(Pattern {
-        regex: regex.map_err(|_| refused(text, "it is too large or too deep"))?,
+        regex: regex.map_err(|_| refused(text, "too large or too deeply nested"))?,
         weight: read.weight,
     })
 }
 
 fn refused(text: &str, why: &str) -> Failure {
-    wrong(format!("{text:?} is not a pattern: {why}"))
+    wrong(format!("invalid regular expression {text:?}: {why}"))
 }
 
-/// The pattern that a value is, compiled now unless it was before.
+/// Returns the precompiled pattern in `value`, or compiles it from a string.
 fn pattern<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<Cow<'v, Pattern>, Failure> {
     match value {
         Value::String(text) => {
@@ -130,7 +130,7 @@ fn pattern<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<Cow<'v, Patt
 }
 
 impl Pattern {
-    /// Pays for one search: the length of the text times the length of the pattern.
+    /// Charges for one search, in proportion to the input length times the pattern weight.
     fn charge(&self, text: &str, budget: &mut Budget) -> Result<(), Failure> {
         let along = text.len().saturating_add(1).div_ceil(10);
         budget.charge(along.saturating_mul(self.weight.div_ceil(4).max(1)))
@@ -175,7 +175,7 @@ fn find_all<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(Value::list(parts))
 }
 
-/// A part of a text: borrowed where the text is.
+/// Returns a substring, borrowed if `text` is.
 fn part<'a>(text: &Text<'a>, range: std::ops::Range<usize>) -> Value<'a> {
     match text {
         Text::Borrowed(text) => Value::text(text.get(range).unwrap_or_default()),

@@ -1,7 +1,7 @@
-//! The groups of characters that Go's `regexp` knows by name. What is in them differs where Unicode has
-//! assigned characters since Go's tables were made.
+//! The Unicode classes that Go's `regexp` supports. Their contents differ from Go's for characters
+//! that Unicode assigned after Go's tables were generated.
 
-/// The general categories. `C` is not among them: versions of Go differ in what it holds.
+/// The general categories. `C` is omitted because its contents differ between Go versions.
 const CATEGORIES: &str = "Cc Cf Co L Ll Lm Lo Lt Lu M Mc Me Mn N Nd Nl No P Pc Pd Pe Pf Pi Po Ps S Sc Sk Sm So Z Zl Zp Zs";
 
 /// The scripts.
@@ -23,11 +23,11 @@ const SCRIPTS: &str = "\
     Tirhuta Toto Ugaritic Vai Vithkuqi Wancho Warang_Citi Yezidi Yi Zanabazar_Square \
 ";
 
-/// The characters of a group, as a class of the crate `regex` has them in its brackets.
+/// Returns the contents of a bracketed `regex` class for the named category or script.
 pub(super) fn property(name: &str) -> Option<String> {
     let among = |names: &str| names.split_whitespace().any(|own| own == name);
     match name {
-        // Surrogates: no text has them.
+        // Surrogates never occur in a string, so this class is empty.
         "Cs" => Some("a&&b".into()),
         "Any" => Some(r"\x{0}-\x{10FFFF}".into()),
         name if among(CATEGORIES) => Some(format!("\\p{{gc={name}}}")),

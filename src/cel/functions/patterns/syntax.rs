@@ -1,29 +1,29 @@
-//! The syntax of Go's `regexp`, rewritten so that the crate `regex` means the same by it.
+//! Translates the syntax of Go's `regexp` into an equivalent pattern for the `regex` crate.
 //!
-//! Nothing of a pattern is handed on as it stands. Each piece is read by Go's rules and written anew in a
-//! form that has one meaning, so what this file does not know is refused and never taken for something else.
-//! What Go reads and this does not: a repetition that repeats another across flags (`a*(?i)*`), surrogates by
-//! their number (`\x{D800}`), and names of groups of characters that some versions of Go do not know.
+//! Nothing is passed through verbatim. Each element is parsed by Go's rules and emitted in an
+//! unambiguous form, so unknown syntax is rejected instead of being misinterpreted. Go accepts
+//! three things that this module does not: a repetition of a repetition across flags (`a*(?i)*`),
+//! surrogate code points (`\x{D800}`), and Unicode class names that only some Go versions support.
 
 use std::borrow::Cow;
 
 use super::class;
 
-/// A pattern in the syntax of the crate `regex`.
+/// A pattern in the syntax of the `regex` crate.
 #[derive(Debug)]
 pub(super) struct Rewritten {
     pub(super) text: String,
-    /// How many characters it has when its repetitions are written out.
+    /// Length in characters with repetitions expanded.
     pub(super) weight: usize,
 }
 
-/// Why a pattern is none.
+/// Reason why a pattern is invalid.
 pub(super) type Refusal = String;
 
-/// The most that repetitions inside each other may amount to.
+/// Maximum repetition count, including the product of nested repetitions.
 const MOST: usize = 1000;
 
-/// What matches a place and no character.
+/// Zero-width assertions, by escape letter.
 const PLACES: &[(&str, &str)] = &[
     ("A", r"\A"),
     ("z", r"\z"),
@@ -42,11 +42,11 @@ pub(super) fn rewrite(pattern: &str) -> Result<Rewritten, Refusal> {
             text: writer.out,
             weight: writer.group.weight,
         }),
-        _ => Err("a group is not closed with `)`".into()),
+        _ => Err("missing closing `)`".into()),
     }
 }
 
-/// What is left to read of a pattern.
+/// The unparsed remainder of a pattern.
 pub(super) struct Input<'t> {
     pub(super) rest: &'t str,
 }
@@ -59,7 +59,7 @@ impl Input<'_> {
         c
     }
 
-    /// Takes this prefix, if it is there.
+    /// Consumes `prefix` if it is present.
     pub(super) fn take(&mut self, prefix: &str) -> bool {
         let rest = self.rest.strip_prefix(prefix);
         self.rest = rest.unwrap_or(self.rest);
@@ -68,7 +68,7 @@ impl Input<'_> {
 }
 
 impl<'t> Input<'t> {
-    /// Takes all up to this mark, and the mark.
+    /// Consumes up to and including `mark`, and returns the text before it.
     pub(super) fn take_until(&mut self, mark: &str) -> Option<&'t str> {
         let (before, after) = self.rest.split_once(mark)?;
         self.rest = after;
@@ -76,17 +76,17 @@ impl<'t> Input<'t> {
     }
 }
 
-/// What `(?i)` and the like have set.
+/// Flags set by `(?i)` and similar groups.
 #[derive(Debug, Clone, Copy, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a flag of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 struct Flags {
-    /// `i`: upper and lower case are alike.
+    /// `i`: case-insensitive.
     fold: bool,
-    /// `m`: `^` and `$` match at every line.
+    /// `m`: `^` and `$` match at line boundaries.
     lines: bool,
-    /// `s`: `.` matches the end of a line.
+    /// `s`: `.` matches a newline.
     newline: bool,
-    /// `U`: repetitions take as little as they can.
+    /// `U`: repetitions are non-greedy by default.
     lazy: bool,
 }
 
@@ -104,23 +104,23 @@ impl Flags {
     }
 }
 
-/// The group that is being read.
+/// The group being parsed.
 #[derive(Default)]
 struct Group {
-    /// The flags that hold again after it.
+    /// Flags to restore when the group closes.
     outside: Flags,
     weight: usize,
-    /// The most that repetitions inside each other amount to in it.
+    /// Largest product of nested repetition counts in the group.
     repeats: usize,
-    /// What a repetition that comes next would repeat.
+    /// The atom that a following repetition operator would apply to.
     last: Option<Atom>,
 }
 
-/// What can be repeated.
+/// An element that can be repeated.
 struct Atom {
     weight: usize,
     repeats: usize,
-    /// Whether it is a repetition itself.
+    /// Whether a repetition has already been applied to it.
     repeated: bool,
 }
 
@@ -143,7 +143,7 @@ impl<'t> Writer<'t> {
         }
     }
 
-    /// Reads one piece that begins with this character.
+    /// Parses one element that starts with `c`.
     fn piece(&mut self, c: char) -> Result<(), Refusal> {
         match c {
             '(' => return self.open(),
@@ -176,7 +176,7 @@ impl<'t> Writer<'t> {
         Ok(())
     }
 
-    /// Writes what can be repeated.
+    /// Emits an atom.
     fn atom(&mut self, text: &str, weight: usize) {
         self.out.push_str("(?:");
         self.out.push_str(text);
@@ -184,7 +184,7 @@ impl<'t> Writer<'t> {
         self.push(weight, 1);
     }
 
-    /// Writes a class, in upper and lower case when they are alike.
+    /// Emits a class, case-insensitively if the `i` flag is set.
     fn folding(&mut self, class: &str, weight: usize) {
         let class = if self.flags.fold {
             Cow::Owned(format!("(?i:{class})"))
@@ -213,7 +213,7 @@ impl<'t> Writer<'t> {
         });
     }
 
-    /// Reads what follows `(`.
+    /// Parses what follows `(`.
     fn open(&mut self) -> Result<(), Refusal> {
         let outside = self.flags;
         if self.input.take("?") && !self.named()? && !self.switched()? {
@@ -228,7 +228,7 @@ impl<'t> Writer<'t> {
         Ok(())
     }
 
-    /// Reads the name of a group, if it has one.
+    /// Parses a group name, and returns whether there was one.
     fn named(&mut self) -> Result<bool, Refusal> {
         if !self.input.take("P<") && !self.input.take("<") {
             return Ok(false);
@@ -237,13 +237,13 @@ impl<'t> Writer<'t> {
         let letter = |c: char| c == '_' || c.is_ascii_alphanumeric();
         if name.is_empty() || !name.chars().all(letter) {
             return Err(
-                "the name of a group has letters, digits and `_`, between `<` and `>`".into(),
+                "invalid group name; expected letters, digits and `_` between `<` and `>`".into(),
             );
         }
         Ok(true)
     }
 
-    /// Reads flags, as in `(?i)` and `(?s-m:`; whether they open a group.
+    /// Parses flags, as in `(?i)` and `(?s-m:`. Returns whether they open a group.
     fn switched(&mut self) -> Result<bool, Refusal> {
         let mut flags = self.flags;
         let (mut to, mut seen) = (true, true);
@@ -258,12 +258,12 @@ impl<'t> Writer<'t> {
                 _ => break,
             }
         }
-        Err("after `(?` come the flags `i`, `m`, `s`, `U`, then `:` or `)`, or a name as in `(?P<name>`".into())
+        Err("`(?` must be followed by the flags `i`, `m`, `s` or `U` and then `:` or `)`, or by a name as in `(?P<name>`".into())
     }
 
     fn close(&mut self) -> Result<(), Refusal> {
         let outer = self.outer.pop();
-        let outer = outer.ok_or("a `)` closes no group; a parenthesis itself is `\\)`")?;
+        let outer = outer.ok_or("unmatched `)`; use `\\)` for a literal parenthesis")?;
         let inner = std::mem::replace(&mut self.group, outer);
         self.flags = inner.outside;
         self.out.push(')');
@@ -271,7 +271,7 @@ impl<'t> Writer<'t> {
         Ok(())
     }
 
-    /// Reads what follows `{`, which is a character like any other where no count follows.
+    /// Parses what follows `{`, which is a literal character unless a repetition count follows.
     fn counted(&mut self) -> Result<(), Refusal> {
         let Some((least, most, rest)) = count(self.input.rest) else {
             self.character('{');
@@ -280,7 +280,7 @@ impl<'t> Writer<'t> {
         self.input.rest = rest;
         let order = most.is_none_or(|most| least <= most);
         if least > MOST || most.is_some_and(|most| most > MOST) || !order {
-            return Err("a repetition counts from 0 to 1000, the smaller number first".into());
+            return Err("repetition counts must be from 0 to 1000, with the minimum first".into());
         }
         let text = match most {
             Some(most) => format!("{{{least},{most}}}"),
@@ -289,14 +289,15 @@ impl<'t> Writer<'t> {
         self.repeat(least, most, &text)
     }
 
-    /// Repeats what was last written.
+    /// Applies a repetition to the last atom.
     fn repeat(&mut self, least: usize, most: Option<usize>, text: &str) -> Result<(), Refusal> {
         let lazy = self.input.take("?") != self.flags.lazy;
         let atom = self.group.last.as_mut();
-        let atom = atom.ok_or_else(|| format!("nothing stands before `{text}` to be repeated"))?;
+        let atom =
+            atom.ok_or_else(|| format!("missing argument to repetition operator `{text}`"))?;
         if atom.repeated {
             return Err(format!(
-                "`{text}` repeats a repetition; put that into a group"
+                "nested repetition operator `{text}`; wrap the inner repetition in a group"
             ));
         }
         let times = most.unwrap_or(least.max(1));
@@ -304,7 +305,7 @@ impl<'t> Writer<'t> {
         atom.repeated = true;
         atom.repeats = atom.repeats.saturating_mul(times);
         if atom.repeats > MOST {
-            return Err("repetitions inside each other amount to more than 1000".into());
+            return Err("nested repetition counts multiply to more than 1000".into());
         }
         self.group.repeats = self.group.repeats.max(atom.repeats);
         let before = self.group.weight.saturating_sub(atom.weight);
@@ -316,7 +317,7 @@ impl<'t> Writer<'t> {
         Ok(())
     }
 
-    /// Reads what follows a backslash.
+    /// Parses what follows a backslash.
     fn escaped(&mut self) -> Result<(), Refusal> {
         if let Some((class, weight)) = class::escaped(&mut self.input)? {
             self.folding(&class, weight);
@@ -334,7 +335,7 @@ impl<'t> Writer<'t> {
         Ok(())
     }
 
-    /// Reads what stands for itself up to `\E`.
+    /// Parses literal text up to `\E`.
     fn quoted(&mut self) {
         let all = self.input.rest;
         let quoted = self.input.take_until(r"\E").unwrap_or_else(|| {
@@ -345,7 +346,7 @@ impl<'t> Writer<'t> {
     }
 }
 
-/// Reads what follows `{` when it is a count: the least, the most, and what follows `}`.
+/// Parses a repetition count after `{`. Returns the minimum, the maximum and the text after `}`.
 fn count(text: &str) -> Option<(usize, Option<usize>, &str)> {
     let (least, rest) = number(text)?;
     let (most, rest) = match rest.strip_prefix(',') {
@@ -356,7 +357,7 @@ fn count(text: &str) -> Option<(usize, Option<usize>, &str)> {
     Some((least, most, rest.strip_prefix('}')?))
 }
 
-/// Reads a number; one with a zero in front is none, and one that is too large is larger than all.
+/// Parses a number. Leading zeros are rejected, and overflow saturates.
 fn number(text: &str) -> Option<(usize, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit());
     let (digits, rest) = text.split_at_checked(end.unwrap_or(text.len()))?;

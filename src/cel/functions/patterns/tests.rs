@@ -1,4 +1,5 @@
-//! Patterns: against what Go's `regexp` answered, and where the two engines are known to part.
+//! Tests against recorded results of Go's `regexp`, and of known differences between the two
+//! engines.
 
 use serde_json::{Value as Json, json};
 
@@ -6,7 +7,7 @@ use super::*;
 
 const RECORDED: &str = include_str!("../../../../tests/data/patterns/cases.jsonl");
 
-/// What a pattern finds in a text, or that it is none.
+/// Returns all matches in `text`, or `None` if the pattern is invalid.
 fn found(pattern: &str, text: &str) -> Option<Vec<String>> {
     let pattern = compile(pattern).ok()?;
     let found = pattern.regex.find_iter(text);
@@ -15,13 +16,13 @@ fn found(pattern: &str, text: &str) -> Option<Vec<String>> {
 
 fn why(pattern: &str) -> String {
     let refused = compile(pattern).expect_err(pattern).to_string();
-    assert!(refused.contains("is not a pattern: "), "{refused}");
+    assert!(refused.contains("invalid regular expression "), "{refused}");
     refused
 }
 
-/// Patterns of Go's that are refused, and it is said so.
+/// Whether the error is for syntax that Go accepts and that is documented as unsupported.
 fn left_out(why: &str) -> bool {
-    ["repeats a repetition", "no group of characters"]
+    ["nested repetition operator", "unknown Unicode class"]
         .iter()
         .any(|known| why.contains(known))
 }
@@ -37,7 +38,7 @@ fn what_go_finds_is_found() {
                 row.get("error").is_some() || left_out(&why.to_string()),
                 "{why}"
             ),
-            Ok(_) => assert_eq!(row.get("error"), None, "{pattern:?} is no pattern"),
+            Ok(_) => assert_eq!(row.get("error"), None, "{pattern:?} should be rejected"),
         }
         for case in row["texts"].as_array().into_iter().flatten() {
             let text = case[0].as_str().unwrap();
@@ -98,34 +99,34 @@ fn syntax_of_go_keeps_its_meaning() {
 #[test]
 fn what_go_refuses_is_refused_with_the_reason() {
     for (pattern, reason) in [
-        ("(", "not closed with `)`"),
-        (")", "closes no group"),
-        ("[a", "not closed with `]`"),
-        ("*a", "nothing stands before `*`"),
-        ("a|*", "nothing stands before `*`"),
-        ("a**", "`*` repeats a repetition"),
+        ("(", "missing closing `)`"),
+        (")", "unmatched `)`"),
+        ("[a", "missing closing `]`"),
+        ("*a", "missing argument to repetition operator `*`"),
+        ("a|*", "missing argument to repetition operator `*`"),
+        ("a**", "nested repetition operator `*`"),
         ("a{1001}", "from 0 to 1000"),
         ("a{2,1}", "from 0 to 1000"),
         ("a{99999999999999999999999}", "from 0 to 1000"),
         ("((a{100}){100}){100}", "more than 1000"),
-        ("[b-a]", "wrong way round"),
-        ("[[:alfa:]]", "no class `[:alfa:]`"),
-        (r"\", "last backslash"),
-        (r"\Z", "`\\Z` has no meaning"),
-        (r"\C", "`\\C` has no meaning"),
+        ("[b-a]", "start is after end"),
+        ("[[:alfa:]]", "unknown POSIX class `[:alfa:]`"),
+        (r"\", "trailing backslash"),
+        (r"\Z", "invalid escape sequence `\\Z`"),
+        (r"\C", "invalid escape sequence `\\C`"),
         (r"\<", "<"),
-        (r"\1", "what a group matched before"),
-        (r"\x4", "number of no character"),
-        (r"\x{110000}", "number of no character"),
-        (r"\x{+41}", "number of no character"),
-        (r"\p{Alphabetic}", "no group of characters `Alphabetic`"),
+        (r"\1", "backreference `\\1`"),
+        (r"\x4", "invalid code point"),
+        (r"\x{110000}", "invalid code point"),
+        (r"\x{+41}", "invalid code point"),
+        (r"\p{Alphabetic}", "unknown Unicode class `Alphabetic`"),
         ("(?x)a", "the flags"),
         ("(?=a)", "the flags"),
-        ("(?<!a)", "the name of a group"),
+        ("(?<!a)", "invalid group name"),
         ("(?i-)a", "the flags"),
     ] {
         match pattern {
-            // A punctuation mark after a backslash is itself.
+            // Escaped punctuation matches literally.
             r"\<" => assert_eq!(found(pattern, reason).unwrap(), [reason]),
             _ => assert!(why(pattern).contains(reason), "{}", why(pattern)),
         }
@@ -171,7 +172,7 @@ fn a_quoted_text_finds_itself() {
     }
 }
 
-/// What a function gives, and the steps it took.
+/// Calls a function and returns its result and cost.
 fn ran(run: super::super::Run, args: &[Value<'_>]) -> (Result<String, Failure>, u64) {
     let mut budget = Budget::new(1_000_000);
     let answer = run(args, &mut budget).map(|value| format!("{value:?}"));

@@ -1,7 +1,8 @@
-//! The amount of a quantity, added and compared exactly.
+//! The numeric value of a quantity, with exact addition and comparison.
 //!
-//! Kubernetes keeps an amount in 64 bits as long as it can, and takes only such an amount for an integer.
-//! So there are two forms here too, and what becomes of them follows it step by step.
+//! Kubernetes stores an amount in 64 bits for as long as it fits, and only treats such an amount as
+//! an integer. This module has the same two representations and switches between them at the same
+//! points.
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -10,22 +11,22 @@ use super::decimal::Decimal;
 use super::notation::{Notation, Suffix};
 use crate::cel::{Budget, Failure};
 
-/// The finest that is kept: a billionth. What is written finer is rounded away from zero.
+/// The finest scale that is stored, 10^-9. Finer input is rounded away from zero.
 const NANO: i64 = -9;
 
-/// An amount.
+/// The numeric value of a quantity.
 #[derive(Debug, Clone)]
 pub(super) enum Amount {
-    /// So many times a power of ten.
+    /// `units` times 10 to the power of `scale`.
     Short { units: i64, scale: i32 },
-    /// Of any length.
+    /// An arbitrary-precision decimal.
     Long(Decimal),
 }
 
 use Amount::{Long, Short};
 
 impl Amount {
-    /// The amount that is written.
+    /// Computes the amount of a parsed quantity.
     pub(super) fn read(notation: &Notation<'_>, budget: &mut Budget) -> Result<Self, Failure> {
         let digits = [notation.whole, notation.fraction].concat();
         match digits.parse() {
@@ -34,12 +35,12 @@ impl Amount {
         }
     }
 
-    /// An integer.
+    /// Creates an amount from an integer.
     pub(super) fn whole(units: i64) -> Self {
         Short { units, scale: 0 }
     }
 
-    /// -1, 0 or 1.
+    /// Returns -1, 0 or 1.
     pub(super) fn sign(&self) -> i64 {
         match self {
             Short { units, .. } => units.signum(),
@@ -47,7 +48,7 @@ impl Amount {
         }
     }
 
-    /// The integer that it is, if it is short enough to be taken for one.
+    /// Returns the amount as an integer, if it is one and uses the 64-bit representation.
     pub(super) fn integer(&self) -> Option<i64> {
         match self {
             Short { units, scale } => scaled(*units, i64::from(*scale)),
@@ -55,8 +56,11 @@ impl Amount {
         }
     }
 
-    /// A double that is about as much, computed as Kubernetes does.
-    #[expect(clippy::cast_precision_loss, reason = "it need only be about as much")]
+    /// Returns an approximate double, computed as Kubernetes does.
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "the result is approximate by definition"
+    )]
     pub(super) fn double(&self) -> f64 {
         let (digits, scale) = match self {
             Short { units, scale } => (*units as f64, i64::from(*scale)),
@@ -69,7 +73,7 @@ impl Amount {
         }
     }
 
-    /// How many steps it takes to walk over it.
+    /// Returns the length used for cost accounting.
     pub(super) fn length(&self) -> usize {
         match self {
             Short { .. } => 1,
@@ -77,7 +81,7 @@ impl Amount {
         }
     }
 
-    /// Its opposite.
+    /// Returns the negated amount.
     pub(super) fn negated(&self) -> Self {
         if let Short { units, scale } = self
             && let Some(units) = units.checked_neg()
@@ -90,7 +94,7 @@ impl Amount {
         Long(self.decimal().into_owned().negated())
     }
 
-    /// The sum.
+    /// Returns the sum.
     pub(super) fn plus(&self, other: &Self, budget: &mut Budget) -> Result<Self, Failure> {
         if let Some(sum) = short_sum(self, other) {
             return Ok(sum);
@@ -99,7 +103,7 @@ impl Amount {
         a.plus(b, budget).map(Long)
     }
 
-    /// How the two are ordered.
+    /// Compares two amounts.
     pub(super) fn compare(&self, other: &Self) -> Ordering {
         match (self, other) {
             (Short { units: a, scale: x }, Short { units: b, scale: y }) if x == y => a.cmp(b),
@@ -137,7 +141,7 @@ fn long(digits: &str, notation: &Notation<'_>, budget: &mut Budget) -> Result<De
     }
 }
 
-/// What is counted in powers of two ends at the greatest integer, both ways.
+/// Clamps an amount with a binary suffix to plus or minus `i64::MAX`.
 fn capped(number: Decimal) -> Decimal {
     let most = Decimal::of(i64::MAX, 0);
     let least = most.clone().negated();
@@ -150,7 +154,7 @@ fn capped(number: Decimal) -> Decimal {
     }
 }
 
-/// The sum of two short amounts, if it and what it is made of are short.
+/// Adds two `Short` amounts, if the rescaled operands and the sum fit in 64 bits.
 fn short_sum(a: &Amount, b: &Amount) -> Option<Amount> {
     let (Short { units: a, scale: x }, Short { units: b, scale: y }) = (a, b) else {
         return None;
@@ -175,7 +179,7 @@ fn short_sum(a: &Amount, b: &Amount) -> Option<Amount> {
     Some(Short { units, scale })
 }
 
-/// So many times a power of ten, if that is an integer of 64 bits.
+/// Returns `units` times 10 to the `power`, if that is a 64-bit integer.
 fn scaled(units: i64, power: i64) -> Option<i64> {
     match (units, u32::try_from(power)) {
         (0, Ok(_)) => Some(0),
@@ -184,7 +188,8 @@ fn scaled(units: i64, power: i64) -> Option<i64> {
     }
 }
 
-/// A power of ten, made of two doubles as Go makes it: not always the nearest double.
+/// Computes a power of ten from two doubles as Go does, so the result is not always the nearest
+/// double.
 fn power_of_ten(power: i64) -> f64 {
     let exact = |power: i64| format!("1e{power}").parse().unwrap_or(f64::NAN);
     match power {

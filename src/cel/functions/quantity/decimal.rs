@@ -1,4 +1,4 @@
-//! Decimal numbers of any length, exact: what a quantity is where 64 bits do not hold it.
+//! Exact arbitrary-precision decimals, for quantities that do not fit in 64 bits.
 
 use std::cmp::Ordering;
 
@@ -8,14 +8,14 @@ use crate::cel::{Budget, Failure};
 #[derive(Debug, Clone)]
 pub(super) struct Decimal {
     negative: bool,
-    /// From the highest to the lowest, each 0 to 9. No zero leads them; zero has none.
+    /// Digits 0 to 9, most significant first, without leading zeros. Empty for zero.
     digits: Vec<i8>,
-    /// The power of ten that the digits are to be multiplied with.
+    /// Power of ten by which the digits are multiplied.
     scale: i64,
 }
 
 impl Decimal {
-    /// The number of these digits, all ASCII.
+    /// Creates a decimal from ASCII digits.
     pub(super) fn new(negative: bool, digits: &str, scale: i64) -> Self {
         let digits = digits.trim_start_matches('0').bytes();
         Self {
@@ -27,22 +27,22 @@ impl Decimal {
         }
     }
 
-    /// The number of so many units.
+    /// Creates the decimal `units` times 10 to the power of `scale`.
     pub(super) fn of(units: i64, scale: i64) -> Self {
         Self::new(units < 0, &units.unsigned_abs().to_string(), scale)
     }
 
-    /// The power of ten that its digits are to be multiplied with.
+    /// Returns the power of ten by which the digits are multiplied.
     pub(super) fn scale(&self) -> i64 {
         self.scale
     }
 
-    /// How many digits it has.
+    /// Returns the number of digits.
     pub(super) fn length(&self) -> usize {
         self.digits.len()
     }
 
-    /// -1, 0 or 1.
+    /// Returns -1, 0 or 1.
     pub(super) fn sign(&self) -> i64 {
         match (self.digits.is_empty(), self.negative) {
             (true, _) => 0,
@@ -51,7 +51,7 @@ impl Decimal {
         }
     }
 
-    /// Its opposite.
+    /// Returns the negated number.
     pub(super) fn negated(self) -> Self {
         Self {
             negative: !self.negative,
@@ -59,7 +59,7 @@ impl Decimal {
         }
     }
 
-    /// It, multiplied.
+    /// Multiplies by `factor`.
     pub(super) fn times(self, factor: u64) -> Self {
         let mut product = Vec::with_capacity(self.digits.len() + 20);
         let mut carry = 0_u128;
@@ -79,7 +79,7 @@ impl Decimal {
         }
     }
 
-    /// The same number at this scale. What a coarser scale does not hold rounds it away from zero.
+    /// Converts to the given scale. Digits lost at a coarser scale round away from zero.
     pub(super) fn at(self, scale: i64, budget: &mut Budget) -> Result<Self, Failure> {
         if self.digits.is_empty() {
             return Ok(Self { scale, ..self });
@@ -98,7 +98,7 @@ impl Decimal {
         })
     }
 
-    /// It without so many of its lowest digits, rounded away from zero.
+    /// Drops the `count` lowest digits, rounding away from zero.
     fn without(self, count: usize, scale: i64) -> Self {
         let kept = self.digits.len().saturating_sub(count);
         let (kept, lost) = self.digits.split_at(kept);
@@ -110,7 +110,7 @@ impl Decimal {
         }
     }
 
-    /// The sum, at the finer of the two scales.
+    /// Returns the sum, at the finer of the two scales.
     pub(super) fn plus(self, other: Self, budget: &mut Budget) -> Result<Self, Failure> {
         let scale = self.scale.min(other.scale);
         let (a, b) = (self.at(scale, budget)?, other.at(scale, budget)?);
@@ -129,7 +129,7 @@ impl Decimal {
         })
     }
 
-    /// How the two are ordered.
+    /// Compares two decimals.
     pub(super) fn compare(&self, other: &Self) -> Ordering {
         let order = self.sign().cmp(&other.sign());
         order.then_with(|| match self.sign() {
@@ -139,19 +139,19 @@ impl Decimal {
         })
     }
 
-    /// How the two are ordered, their signs left aside. Neither is zero, or both have one scale.
+    /// Compares absolute values. Requires that neither is zero, or that both have the same scale.
     fn size(&self, other: &Self) -> Ordering {
         let order = self.magnitude().cmp(&other.magnitude());
         order.then_with(|| significant(&self.digits).cmp(significant(&other.digits)))
     }
 
-    /// How many digits stand before the point, were it written out.
+    /// Returns the number of digits before the decimal point.
     fn magnitude(&self) -> i64 {
         let length = i64::try_from(self.digits.len()).unwrap_or(i64::MAX);
         self.scale.saturating_add(length)
     }
 
-    /// The nearest double to the digits alone, without the scale.
+    /// Returns the double nearest to the signed digits, ignoring the scale.
     pub(super) fn double(&self) -> f64 {
         let sign = (self.sign() < 0).then_some('-');
         let digits = self
@@ -163,7 +163,8 @@ impl Decimal {
     }
 }
 
-/// The digits of a sum (`sign` 1) or of a difference (`sign` -1) whose first is not the smaller.
+/// Adds (`sign` 1) or subtracts (`sign` -1) digit sequences. For subtraction, `a` must not be less
+/// than `b`.
 fn joined(a: &[i8], b: &[i8], sign: i8) -> Vec<i8> {
     let length = a.len().max(b.len()) + 1;
     let (mut a, mut b) = (a.iter().rev(), b.iter().rev());
@@ -183,7 +184,7 @@ fn joined(a: &[i8], b: &[i8], sign: i8) -> Vec<i8> {
     digits
 }
 
-/// The digits without the zeros that end them.
+/// Strips trailing zeros.
 fn significant(digits: &[i8]) -> &[i8] {
     let zeros = digits.iter().rev().take_while(|digit| **digit == 0).count();
     digits.get(..digits.len() - zeros).unwrap_or_default()

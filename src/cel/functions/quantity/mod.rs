@@ -1,4 +1,4 @@
-//! Quantities, as Kubernetes writes them: `500m`, `1Gi`.
+//! The Kubernetes quantity library, for values such as `500m` and `1Gi`.
 
 mod decimal;
 mod notation;
@@ -16,11 +16,11 @@ use super::{Function, Literal, function};
 use crate::cel::budget::wrong;
 use crate::cel::{Answer, Budget, Failure, Value};
 
-/// A quantity. Two are equal that are as much, however they are written.
+/// A resource quantity. Equality is by value, regardless of notation.
 #[derive(Debug, Clone)]
 pub struct Quantity {
     amount: Amount,
-    /// Whether `add` or `sub` gave it.
+    /// Whether this is the result of `add` or `sub`.
     computed: bool,
 }
 
@@ -31,38 +31,39 @@ impl PartialEq for Quantity {
 }
 
 impl Quantity {
-    /// How the two are ordered.
+    /// Compares two quantities and charges for it.
     pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
         self.pay(budget)?;
         other.pay(budget)?;
         Ok(self.amount.compare(&other.amount))
     }
 
-    /// Whether both are as much. Kubernetes has no `==` that ends with what `add` or `sub` gave.
+    /// Whether two quantities are equal. As in Kubernetes, `==` fails if its right operand is the
+    /// result of `add` or `sub`.
     pub(super) fn equal(&self, other: &Self, budget: &mut Budget) -> Result<bool, Failure> {
         if other.computed {
             return Err(wrong(
-                "what 'add' or 'sub' gives stands on the right of '=='; put it on the left or use 'compareTo'",
+                "the result of 'add' or 'sub' cannot be the right operand of '=='; put it on the left or use 'compareTo'",
             ));
         }
         Ok(self.order(other, budget)?.is_eq())
     }
 
-    /// Pays for walking over it.
+    /// Charges for scanning the digits.
     fn pay(&self, budget: &mut Budget) -> Result<(), Failure> {
         budget.charge_text(self.amount.length())
     }
 }
 
 pub(super) const FUNCTIONS: &[Function] = &[
-    function(&["quantity(string) -> Quantity"], "The quantity that a text writes.", quantity)
+    function(&["quantity(string) -> Quantity"], "Parses a quantity.", quantity)
         .shown(&[
             ("quantity('1.5G') == quantity('1500M')", "true"),
             ("quantity('1Ki') == quantity('1024')", "true"),
             ("quantity('1e3') == quantity('1k')", "true"),
         ])
         .literal(Literal::Folded),
-    function(&["isQuantity(string) -> bool"], "Whether a text writes a quantity.", is_quantity)
+    function(&["isQuantity(string) -> bool"], "Whether the string is a valid quantity.", is_quantity)
         .shown(&[
             ("isQuantity('1.3G')", "true"),
             ("isQuantity('1.3Gi')", "true"),
@@ -74,13 +75,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
         .literal(Literal::Folded),
     function(
         &["sign(Quantity) -> int"],
-        "1 for more than nothing, 0 for nothing, -1 for less. It is called before the quantity, not on it.",
+        "1 if the quantity is positive, 0 if it is zero, and -1 if it is negative. This is a global function, not a member function.",
         sign,
     )
     .shown(&[("sign(quantity('50k'))", "1"), ("sign(quantity('-1m'))", "-1")]),
     function(
         &["<Quantity>.isInteger() -> bool"],
-        "Whether `asInteger` gives a number.",
+        "Whether `asInteger` succeeds.",
         is_integer,
     )
     .shown(&[
@@ -91,14 +92,14 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.asInteger() -> int"],
-        "The quantity as an integer. It errs for one that has a fraction, is written with one or is very large: \
-         of those counted in `Pi` or `Ei`, all.",
+        "The quantity as an int. Fails if the quantity has a fraction, is written with one, or \
+         is very large, which includes every value in `Pi` or `Ei`.",
         as_integer,
     )
     .shown(&[("quantity('50k').asInteger()", "50000")]),
     function(
         &["<Quantity>.asApproximateFloat() -> double"],
-        "The quantity as a number that may lose precision.",
+        "The quantity as a double, possibly with loss of precision.",
         as_approximate_float,
     )
     .shown(&[
@@ -107,7 +108,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.add(Quantity) -> Quantity", "<Quantity>.add(int) -> Quantity"],
-        "The sum. It can be compared with `compareTo`; in `==` it can only stand on the left.",
+        "The sum. The result can be compared with `compareTo`, but can only be the left operand of `==`.",
         add,
     )
     .shown(&[
@@ -117,7 +118,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.sub(Quantity) -> Quantity", "<Quantity>.sub(int) -> Quantity"],
-        "The difference. It can be compared as a sum can.",
+        "The difference. The result has the same comparison restriction as that of `add`.",
         sub,
     )
     .shown(&[
@@ -126,7 +127,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.isLessThan(Quantity) -> bool", "<Semver>.isLessThan(Semver) -> bool"],
-        "Whether a quantity is less than another, or a version comes before another.",
+        "Whether a quantity or version is less than another.",
         is_less_than,
     )
     .shown(&[
@@ -137,7 +138,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.isGreaterThan(Quantity) -> bool", "<Semver>.isGreaterThan(Semver) -> bool"],
-        "Whether a quantity is more than another, or a version comes after another.",
+        "Whether a quantity or version is greater than another.",
         is_greater_than,
     )
     .shown(&[
@@ -147,8 +148,8 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<Quantity>.compareTo(Quantity) -> int", "<Semver>.compareTo(Semver) -> int"],
-        "-1 where a quantity is less than another, 0 where both are as much, 1 where it is more. Of two versions the \
-         earlier is less, and what follows a `+` makes no difference.",
+        "-1, 0 or 1 if a quantity or version is less than, equal to or greater than another. \
+         Build metadata of a version, after the `+`, is ignored.",
         compare_to,
     )
     .shown(&[
@@ -165,7 +166,7 @@ fn quantity<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let text = text(given, budget)?;
     let Some(notation) = Notation::read(text) else {
         return Err(wrong(format!(
-            "'{text}' is no quantity: digits and a suffix as in 500m, 2, 1.5Gi or 1e3 are"
+            "'{text}' is not a quantity such as 500m, 2, 1.5Gi or 1e3"
         )));
     };
     let amount = Amount::read(&notation, budget)?;
@@ -189,7 +190,7 @@ fn as_integer<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let integer = one(given, budget)?.integer();
     integer
         .map(Value::Int)
-        .ok_or_else(|| wrong("the quantity is not an integer that 64 bits hold"))
+        .ok_or_else(|| wrong("quantity cannot be represented as a 64-bit integer"))
 }
 
 fn as_approximate_float<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
@@ -222,7 +223,7 @@ fn value<'a>(amount: Amount, computed: bool) -> Value<'a> {
     Value::Opaque(Arc::new(Opaque::Quantity(Quantity { amount, computed })))
 }
 
-/// The text that is given, paid for.
+/// Returns the single string argument and charges for it.
 fn text<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v str, Failure> {
     let [Value::String(text)] = given else {
         return Err(Failure::Unfit);
@@ -231,7 +232,7 @@ fn text<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v str, Fail
     Ok(text)
 }
 
-/// The amount that is given.
+/// Returns the amount of the single quantity argument.
 fn one<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v Amount, Failure> {
     let [value] = given else {
         return Err(Failure::Unfit);
@@ -239,7 +240,7 @@ fn one<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v Amount, Fa
     amount(value, budget)
 }
 
-/// The amounts that are given, the second perhaps an integer.
+/// Returns the amounts of two arguments. The second may be an int.
 fn two<'v>(
     given: &'v [Value<'_>],
     budget: &mut Budget,
@@ -255,7 +256,7 @@ fn two<'v>(
     Ok((a, b))
 }
 
-/// How the two quantities or versions that are given are ordered: -1, 0 or 1.
+/// Compares two quantity or version arguments and returns -1, 0 or 1.
 fn order(given: &[Value<'_>], budget: &mut Budget) -> Result<i64, Failure> {
     let [Value::Opaque(a), Value::Opaque(b)] = given else {
         return Err(Failure::Unfit);
@@ -263,7 +264,7 @@ fn order(given: &[Value<'_>], budget: &mut Budget) -> Result<i64, Failure> {
     Ok(a.order(b, budget)? as i64)
 }
 
-/// The amount of a quantity, paid for.
+/// Extracts the amount from a quantity value and charges for it.
 fn amount<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<&'v Amount, Failure> {
     let Value::Opaque(opaque) = value else {
         return Err(Failure::Unfit);

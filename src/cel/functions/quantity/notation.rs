@@ -1,26 +1,26 @@
-//! How a quantity is written: a sign, digits, a point and digits, a suffix.
+//! Syntax of a quantity: a sign, digits, an optional fraction and a suffix.
 
 use Suffix::{Binary, Decimal};
 
-/// A quantity as it is written.
+/// The components of a quantity string.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Notation<'a> {
-    /// Whether a minus stands before it.
+    /// Whether there is a minus sign.
     pub(super) negative: bool,
-    /// The digits before the point, without zeros that lead; at least one.
+    /// The digits before the point, without leading zeros; at least one.
     pub(super) whole: &'a str,
     /// The digits after the point.
     pub(super) fraction: &'a str,
-    /// What it is counted in.
+    /// The unit suffix or exponent.
     pub(super) suffix: Suffix,
 }
 
-/// What a quantity is counted in: a power.
+/// The multiplier of a quantity, as an exponent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Suffix {
-    /// Of ten.
+    /// A power of ten.
     Decimal(i32),
-    /// Of two.
+    /// A power of two.
     Binary(u32),
 }
 
@@ -44,7 +44,7 @@ const SUFFIXES: &[(&str, Suffix)] = &[
 ];
 
 impl<'a> Notation<'a> {
-    /// Reads it; `None` for what is no quantity.
+    /// Parses a quantity. Returns `None` if it is invalid.
     pub(super) fn read(text: &'a str) -> Option<Self> {
         if text.is_empty() {
             return None;
@@ -63,12 +63,12 @@ impl<'a> Notation<'a> {
             fraction,
             suffix: Suffix::read(rest)?,
         };
-        // Kubernetes takes a suffix alone for zero, where the number is short enough to be read quickly.
+        // Kubernetes parses a bare suffix as zero, but only on its 64-bit fast path.
         let written = !(whole.is_empty() && fraction.is_empty());
         (written || notation.is_short()).then_some(notation)
     }
 
-    /// Whether Kubernetes keeps it in 64 bits. What it does not is never an integer to it.
+    /// Whether Kubernetes stores the quantity in 64 bits. If not, it never treats it as an integer.
     pub(super) fn is_short(&self) -> bool {
         let length = self.whole.len() + self.fraction.len();
         match self.suffix {
@@ -77,7 +77,7 @@ impl<'a> Notation<'a> {
         }
     }
 
-    /// The power of ten that all its digits, read as one number, are to be multiplied with.
+    /// Returns the power of ten by which all digits, read as one integer, are multiplied.
     pub(super) fn scale(&self) -> i32 {
         let places = i32::try_from(self.fraction.len()).unwrap_or(i32::MAX);
         match self.suffix {
@@ -94,7 +94,7 @@ impl Suffix {
     }
 }
 
-/// An exponent, as in `1e3`.
+/// Parses an exponent, as in `1e3`.
 #[expect(
     clippy::cast_possible_truncation,
     reason = "Kubernetes keeps the low 32 bits of an exponent"
@@ -104,7 +104,7 @@ fn exponent(text: &str) -> Option<Suffix> {
     Some(Decimal(power as i32))
 }
 
-/// The digits that a text begins with, and the rest.
+/// Splits `text` after its leading digits.
 fn digits(text: &str) -> (&str, &str) {
     let end = text.find(|letter: char| !letter.is_ascii_digit());
     text.split_at(end.unwrap_or(text.len()))

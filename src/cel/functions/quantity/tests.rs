@@ -1,10 +1,10 @@
-//! Quantities are read, added and compared as Kubernetes does it.
+//! Checks that quantities are parsed, added and compared as in Kubernetes.
 
 use std::cmp::Ordering;
 
 use super::*;
 
-/// Steps enough for any quantity of the tests.
+/// A cost limit that is high enough for the ordinary quantities in these tests.
 const STEPS: u64 = 1_000_000;
 
 fn read(text: &str) -> Option<Amount> {
@@ -13,7 +13,7 @@ fn read(text: &str) -> Option<Amount> {
 }
 
 fn amount_of(text: &str) -> Amount {
-    read(text).unwrap_or_else(|| panic!("'{text}' is read"))
+    read(text).unwrap_or_else(|| panic!("'{text}' should parse"))
 }
 
 fn sum(a: &Amount, b: &Amount) -> Amount {
@@ -60,7 +60,7 @@ fn every_suffix_counts_what_it_says() {
     ] {
         assert!(
             same(&amount_of(text), &amount_of(plain)),
-            "{text} is {plain}"
+            "{text} should equal {plain}"
         );
     }
 }
@@ -93,7 +93,7 @@ fn what_kubernetes_does_not_read_is_no_quantity() {
         "e-10",
         "1é",
     ] {
-        assert!(read(text).is_none(), "{text:?} is no quantity");
+        assert!(read(text).is_none(), "{text:?} should not parse");
     }
 }
 
@@ -110,7 +110,7 @@ fn finer_than_nano_is_rounded_away_from_zero() {
     ] {
         assert!(
             same(&amount_of(text), &amount_of(rounded)),
-            "{text} is {rounded}"
+            "{text} should round to {rounded}"
         );
     }
 }
@@ -181,10 +181,7 @@ fn doubles_are_made_as_go_makes_them() {
             "{text}"
         );
     }
-    assert!(
-        amount_of("0e400").double().is_nan(),
-        "nothing times infinity"
-    );
+    assert!(amount_of("0e400").double().is_nan(), "zero times infinity");
 }
 
 #[test]
@@ -212,7 +209,8 @@ fn sum_and_order(one: &str, other: &str) {
     assert!(same(&sum(&difference, &b), &a), "{one} - {other} + {other}");
 }
 
-/// A quantity of up to ten digits before the point and after it, in any unit that is written with a letter.
+/// Generates a quantity with up to ten random digits on each side of the point and a suffix from
+/// `UNITS`.
 fn drawn(random: &mut fastrand::Rng) -> String {
     let mut digits = |most| {
         let count = random.usize(0..=most);
@@ -235,7 +233,7 @@ const UNITS: &[(&str, i128)] = &[
     ("Mi", 1_048_576_000_000_000),
 ];
 
-/// How many nanos a drawn quantity is, read the slow way.
+/// Reference implementation: converts a generated quantity to nano units.
 fn nanos(text: &str) -> i128 {
     let number = text.trim_end_matches(|letter: char| letter.is_alphabetic());
     let suffix = &text[number.len()..];
@@ -311,7 +309,7 @@ fn a_failure_quotes_what_was_given() {
     let answer = super::quantity(&[Value::text("1 Gi")], &mut Budget::new(STEPS));
     assert_eq!(
         answer.unwrap_err().to_string(),
-        "'1 Gi' is no quantity: digits and a suffix as in 500m, 2, 1.5Gi or 1e3 are"
+        "'1 Gi' is not a quantity such as 500m, 2, 1.5Gi or 1e3"
     );
     let answer = super::quantity(&[Value::Int(1)], &mut Budget::new(STEPS));
     assert_eq!(answer.unwrap_err(), Failure::Unfit);

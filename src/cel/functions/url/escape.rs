@@ -1,12 +1,12 @@
-//! Escapes in URLs, `%20` and the like.
+//! Percent-encoding in URLs.
 
 use std::fmt::Write as _;
 
-/// The characters, next to letters and digits, that a part of a URL may hold.
+/// The characters, besides letters and digits, that a URL component may contain.
 pub(super) struct Part {
-    /// Those that are kept where they are written.
+    /// Characters that are valid unescaped in the input.
     written: &'static str,
-    /// Those that are not escaped where any other has to be.
+    /// Characters that stay unescaped when the component has to be re-encoded.
     kept: &'static str,
 }
 
@@ -20,10 +20,10 @@ pub(super) const FRAGMENT: Part = Part {
     kept: "-_.~$&+,/:;=@!()*?",
 };
 
-/// The characters, next to letters and digits, that a host may hold.
+/// The characters, besides letters and digits, that a host may contain.
 const HOST: &str = "-_.~!$&'()*+,;=:[]<>\"";
 
-/// Takes the escapes away; `None` where one is broken.
+/// Decodes percent escapes. Returns `None` if one is malformed.
 pub(super) fn decode(text: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
@@ -42,8 +42,8 @@ fn digit(byte: u8) -> Option<u8> {
 }
 
 impl Part {
-    /// A part as it is written where it is well written, escaped anew where it is not; `None` where
-    /// an escape is broken.
+    /// Returns `text` unchanged if it is validly encoded, and re-encodes it otherwise. Returns
+    /// `None` if an escape is malformed.
     pub(super) fn escaped(&self, text: &str) -> Option<String> {
         let bytes = decode(text)?;
         let well = |c: char| c == '%' || holds(self.written, c);
@@ -54,7 +54,7 @@ impl Part {
         for byte in bytes {
             match char::from(byte) {
                 c if holds(self.kept, c) => escaped.push(c),
-                // Writing to a text cannot fail.
+                // Writing to a `String` cannot fail.
                 _ => write!(escaped, "%{byte:02X}").ok()?,
             }
         }
@@ -66,7 +66,7 @@ fn holds(marks: &str, c: char) -> bool {
     c.is_ascii_alphanumeric() || marks.contains(c)
 }
 
-/// The bytes of a host. Only what is not ASCII may be escaped there, and the percent sign.
+/// Decodes a host. Only non-ASCII bytes and the percent sign may be escaped.
 pub(super) fn host(text: &str) -> Option<Vec<u8>> {
     let own = |c: char| !c.is_ascii() || c == '%' || holds(HOST, c);
     let bytes = decode(text).filter(|_| text.chars().all(own))?;
@@ -75,7 +75,8 @@ pub(super) fn host(text: &str) -> Option<Vec<u8>> {
     (!hidden).then_some(bytes)
 }
 
-/// The bytes of a zone, which begins with `%25`. What a host may hold may be escaped, and a space.
+/// Decodes an IPv6 zone, which starts with `%25`. Valid host characters and the space may be
+/// escaped.
 pub(super) fn zone(text: &str) -> Option<Vec<u8>> {
     let own = |c: char| !c.is_ascii() || c == '%' || holds(HOST, c);
     let bytes = decode(text).filter(|_| text.chars().all(own))?;

@@ -1,4 +1,4 @@
-//! URLs, read as Go's `net/url` reads those of requests.
+//! The Kubernetes URL library. URLs are parsed as Go's `net/url` parses request URIs.
 
 mod escape;
 pub(in crate::cel) mod read;
@@ -13,13 +13,13 @@ use crate::cel::map::{Key, Map};
 use crate::cel::value::Value;
 use read::Url;
 
-/// How many parameters a query may have.
+/// Maximum number of query parameters.
 const PARAMETERS: usize = 10_000;
 
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["url(string) -> URL"],
-        "The URL that a text is: an absolute one, or an absolute path.",
+        "Parses an absolute URL or an absolute path.",
         url,
     )
     .shown(&[
@@ -29,7 +29,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     .literal(Literal::Folded),
     function(
         &["isURL(string) -> bool"],
-        "Whether a text is a URL: an absolute one, or an absolute path.",
+        "Whether the string is an absolute URL or an absolute path.",
         is_url,
     )
     .shown(&[
@@ -40,7 +40,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getScheme() -> string"],
-        "What stands before the first colon of a URL, in lower case; empty where nothing does.",
+        "The scheme in lowercase, or the empty string if there is none.",
         |args, budget| part(args, budget, |url| Some(url.scheme.clone())),
     )
     .shown(&[
@@ -49,7 +49,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getHost() -> string"],
-        "The host of a URL with its port, an IPv6 address in brackets; empty where there is none.",
+        "The host and port, with an IPv6 address in brackets, or the empty string if there is no host.",
         |args, budget| part(args, budget, |url| text(&url.host)),
     )
     .shown(&[
@@ -61,7 +61,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getHostname() -> string"],
-        "The host of a URL without its port, an IPv6 address without brackets; empty where there is none.",
+        "The host without the port and without IPv6 brackets, or the empty string if there is no host.",
         |args, budget| part(args, budget, |url| text(url.hostname())),
     )
     .shown(&[
@@ -72,7 +72,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getPort() -> string"],
-        "The port of a URL; empty where it is not written.",
+        "The port, or the empty string if none is specified.",
         |args, budget| part(args, budget, |url| text(url.port())),
     )
     .shown(&[
@@ -82,7 +82,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getEscapedPath() -> string"],
-        "The path of a URL with its escapes, and with those that it should have had; empty where there is none.",
+        "The percent-encoded path, or the empty string if there is none.",
         |args, budget| part(args, budget, |url| Some(url.path.clone())),
     )
     .shown(&[
@@ -92,7 +92,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
     function(
         &["<URL>.getQuery() -> map(string, list(string))"],
-        "The parameters of a URL without their escapes, to each name its values in order.",
+        "The decoded query parameters, as a map from each name to its values in order.",
         query,
     )
     .shown(&[
@@ -114,7 +114,7 @@ fn url<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         return Err(Failure::Unfit);
     };
     budget.charge_text(text.len())?;
-    let url = Url::read(text).map_err(|why| wrong(format!("{:?} is no URL: {why}", &**text)))?;
+    let url = Url::read(text).map_err(|why| wrong(format!("invalid URL {:?}: {why}", &**text)))?;
     Ok(Value::Opaque(Arc::new(Opaque::Url(url))))
 }
 
@@ -126,7 +126,7 @@ fn is_url<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(Value::Bool(read::is_url(text)))
 }
 
-/// The URL that a function is called on.
+/// Returns the URL that the function is called on.
 fn own<'v>(args: &'v [Value<'_>]) -> Result<&'v Url, Failure> {
     match args {
         [Value::Opaque(opaque)] => match &**opaque {
@@ -137,7 +137,7 @@ fn own<'v>(args: &'v [Value<'_>]) -> Result<&'v Url, Failure> {
     }
 }
 
-/// A part of a URL. An escape in the host may be of a byte that is part of no text.
+/// Returns a component of the URL. Fails if percent escapes in the host decode to invalid UTF-8.
 fn part<'a>(args: &[Value<'a>], budget: &mut Budget, of: fn(&Url) -> Option<String>) -> Answer<'a> {
     let url = own(args)?;
     budget.charge_text(url.host.len().max(url.path.len()))?;
@@ -149,14 +149,14 @@ fn text(bytes: &[u8]) -> Option<String> {
 }
 
 fn not_utf8() -> Failure {
-    wrong("the escapes in the URL are no UTF-8")
+    wrong("percent escapes in the URL are not valid UTF-8")
 }
 
 fn query<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     let query = own(args)?.query.as_str();
     budget.charge_text(query.len())?;
     if query.matches('&').count() >= PARAMETERS {
-        return Err(wrong("the URL has more than 10,000 parameters"));
+        return Err(wrong("URL has more than 10,000 query parameters"));
     }
     let mut found: BTreeMap<String, Vec<Value<'a>>> = BTreeMap::new();
     for (name, value) in query.split('&').filter_map(parameter) {
@@ -171,7 +171,7 @@ fn query<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     map.map(Value::Map).map_err(|_| Failure::Unfit)
 }
 
-/// The name and the value of a parameter. One that cannot be read is left out, as Go leaves it out.
+/// Decodes the name and value of a query parameter. A malformed one is skipped, as in Go.
 fn parameter(text: &str) -> Option<(Vec<u8>, Vec<u8>)> {
     if text.is_empty() || text.contains(';') {
         return None;

@@ -1,4 +1,4 @@
-//! How a URL is read.
+//! URL parsing.
 
 use std::net::Ipv6Addr;
 
@@ -9,42 +9,42 @@ use crate::cel::budget::{Budget, Failure};
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Url {
     pub(super) scheme: String,
-    /// What follows the scheme, where that is no path.
+    /// The text after the scheme, if it does not start with `/`.
     opaque: String,
     user: Option<User>,
-    /// The host and the port. An escape may stand for any byte.
+    /// The host and port, as bytes because an escape may decode to any byte.
     pub(super) host: Vec<u8>,
-    /// Whether a scheme and a path stand there, and not even the marks of a host between them.
+    /// Whether the scheme is followed by a path without `//` in between.
     hostless: bool,
-    /// With its escapes.
+    /// The percent-encoded path.
     pub(super) path: String,
-    /// With its escapes.
+    /// The percent-encoded query.
     pub(super) query: String,
-    /// Whether the mark of a query is there and no query.
+    /// Whether the URL has a `?` with an empty query.
     marked: bool,
     fragment: String,
 }
 
-/// A name, and a password where there is one.
+/// A user name and an optional password.
 type User = (Vec<u8>, Option<Vec<u8>>);
 
-/// Why a text is no URL.
+/// Reason why a string is not a URL.
 type Refusal = &'static str;
 
-/// Whether a text is a URL. What follows `#` is taken for a part of the path or the query here.
+/// Whether `text` is a URL. Here a fragment is treated as part of the path or query.
 pub(super) fn is_url(text: &str) -> bool {
     requested(text).is_ok()
 }
 
 fn requested(text: &str) -> Result<Url, Refusal> {
     match text {
-        "" => Err("it is empty"),
+        "" => Err("empty string"),
         text => whole(text, true),
     }
 }
 
 impl Url {
-    /// Reads a URL.
+    /// Parses a URL.
     pub(super) fn read(text: &str) -> Result<Self, Refusal> {
         requested(text)?;
         let (before, fragment) = text.split_once('#').unwrap_or((text, ""));
@@ -54,7 +54,7 @@ impl Url {
         })
     }
 
-    /// Whether two URLs are written alike once their escapes are.
+    /// Whether two URLs are equal after their escapes are normalized.
     pub(in crate::cel::functions) fn equal(
         &self,
         other: &Self,
@@ -90,7 +90,7 @@ impl Url {
         self.split().1
     }
 
-    /// The host and its port.
+    /// Splits the host from the port.
     fn split(&self) -> (&[u8], &[u8]) {
         let colon = self.host.iter().rposition(|byte| *byte == b':');
         let parts = colon.and_then(|colon| self.host.split_at_checked(colon));
@@ -101,12 +101,12 @@ impl Url {
     }
 }
 
-const BROKEN: Refusal = "a `%` is not followed by two hexadecimal digits";
+const BROKEN: Refusal = "`%` must be followed by two hexadecimal digits";
 
-/// Reads all but the fragment. The URL of a request has no host without a scheme.
+/// Parses everything except the fragment. A request URI has a host only if it has a scheme.
 fn whole(text: &str, request: bool) -> Result<Url, Refusal> {
     if text.chars().any(|c| c.is_ascii_control()) {
-        return Err("it has control characters");
+        return Err("control characters are not allowed");
     }
     if text == "*" {
         return Ok(Url {
@@ -124,7 +124,7 @@ fn whole(text: &str, request: bool) -> Result<Url, Refusal> {
     };
     if !rest.starts_with('/') {
         if scheme.is_empty() {
-            return Err("it has neither a scheme nor an absolute path");
+            return Err("expected a scheme or an absolute path");
         }
         url.opaque = rest.into();
         return Ok(url);
@@ -134,11 +134,11 @@ fn whole(text: &str, request: bool) -> Result<Url, Refusal> {
     Ok(url)
 }
 
-/// The scheme, and what follows its colon; empty where there is none.
+/// Splits off the scheme, which is empty if there is none.
 fn scheme(text: &str) -> Result<(&str, &str), Refusal> {
     let own = |c: char| c.is_ascii_alphanumeric() || matches!(c, '+' | '-' | '.');
     match text.split_once(':') {
-        Some(("", _)) => Err("it begins with a colon"),
+        Some(("", _)) => Err("missing scheme before `:`"),
         Some((scheme, rest))
             if scheme.starts_with(|c: char| c.is_ascii_alphabetic()) && scheme.chars().all(own) =>
         {
@@ -149,7 +149,7 @@ fn scheme(text: &str) -> Result<(&str, &str), Refusal> {
 }
 
 impl Url {
-    /// Reads the user and the host, if they are there, and gives the path that follows.
+    /// Parses the userinfo and host, if present, and returns the path that follows.
     fn authority<'t>(&mut self, text: &'t str, request: bool) -> Result<&'t str, Refusal> {
         let schemed = !self.scheme.is_empty();
         let may = schemed || !request && !text.starts_with("///");
@@ -168,11 +168,11 @@ impl Url {
     }
 }
 
-/// Reads a name and a password.
+/// Parses a user name and password.
 fn named(text: &str) -> Result<User, Refusal> {
     let own = |c: char| c.is_ascii_alphanumeric() || "-._:~!$&'()*+,;=%@".contains(c);
     if !text.chars().all(own) {
-        return Err("its user has characters that have to be escaped");
+        return Err("userinfo contains characters that must be escaped");
     }
     let (name, password) = match text.split_once(':') {
         Some((name, password)) => (name, Some(password)),
@@ -182,42 +182,42 @@ fn named(text: &str) -> Result<User, Refusal> {
     Ok((escape::decode(name).ok_or(BROKEN)?, password.transpose()?))
 }
 
-const NO_HOST: Refusal = "its host has characters that no host has";
+const NO_HOST: Refusal = "invalid character in host";
 
-/// Reads a host and its port.
+/// Parses a host and port.
 fn hosted(text: &str) -> Result<Vec<u8>, Refusal> {
     match text.rfind('[') {
         Some(0) => return bracketed(text),
-        Some(_) => return Err("brackets stand around a whole IPv6 address alone"),
+        Some(_) => return Err("brackets must enclose the entire IPv6 address"),
         None => {}
     }
     match text.rfind(':').and_then(|colon| text.get(colon..)) {
-        Some(port) if !is_port(port) => Err("its port is no number"),
+        Some(port) if !is_port(port) => Err("port is not a number"),
         _ => escape::host(text).ok_or(NO_HOST),
     }
 }
 
-/// Whether this is nothing, or a colon and digits, or a colon alone.
+/// Whether `text` is empty, or a colon followed by zero or more digits.
 fn is_port(text: &str) -> bool {
     let digits = text.strip_prefix(':').unwrap_or(text);
     let marked = text.is_empty() || digits.len() < text.len();
     marked && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Reads an IPv6 address in brackets, and its port.
+/// Parses a bracketed IPv6 address and its port.
 fn bracketed(text: &str) -> Result<Vec<u8>, Refusal> {
     let inside = text
         .strip_prefix('[')
         .and_then(|text| text.rsplit_once(']'));
-    let (address, port) = inside.ok_or("a bracket is not closed with `]`")?;
+    let (address, port) = inside.ok_or("missing closing `]`")?;
     if !is_port(port) {
-        return Err("its port is no number");
+        return Err("port is not a number");
     }
     let (address, zone) = address.split_at(address.find("%25").unwrap_or(address.len()));
     let zone = escape::zone(zone).ok_or(NO_HOST)?;
     let parsed: Result<Ipv6Addr, _> = address.parse();
     if parsed.is_err() || zone == b"%" {
-        return Err("what stands in brackets is no IPv6 address");
+        return Err("invalid IPv6 address in brackets");
     }
     Ok([b"[", address.as_bytes(), &zone, b"]", port.as_bytes()].concat())
 }

@@ -1,4 +1,5 @@
-//! URLs: against what Go's `net/url` answered, and where others would answer otherwise.
+//! Tests against recorded results of Go's `net/url`, and of cases where other parsers differ from
+//! it.
 
 use serde_json::{Value as Json, json};
 
@@ -11,7 +12,7 @@ fn ran<'a>(run: Run, args: &[Value<'a>]) -> Answer<'a> {
     run(args, &mut Budget::new(100_000))
 }
 
-/// What a function gives of the URL that a text is, in JSON.
+/// Parses `text` as a URL, calls the named accessor and returns the result as JSON.
 fn asked(name: &str, text: &str) -> Option<Json> {
     let url = ran(url, &[Value::text(text)]).ok()?;
     let named = |function: &&Function| function.signatures[0].contains(&format!(".{name}("));
@@ -51,7 +52,7 @@ fn what_go_reads_is_read() {
         let read = ran(url, &[Value::text(text)]).is_ok();
         assert_eq!(read, row.get("scheme").is_some(), "{text:?}");
         for (part, name) in parts {
-            // What is no UTF-8 was recorded with another character in its place.
+            // Invalid UTF-8 was recorded as the replacement character.
             let Some(there) = row
                 .get(part)
                 .filter(|there| !there.to_string().contains('\u{fffd}'))
@@ -90,16 +91,16 @@ fn urls_are_equal_when_they_are_written_alike() {
 fn a_reason_says_what_is_wrong() {
     for (text, why) in [
         ("", "empty"),
-        ("../a", "neither a scheme nor"),
-        ("://a", "begins with a colon"),
-        ("http://a:b/", "port is no number"),
-        ("http://a b/", "characters that no host has"),
-        ("http://[::1/", "not closed"),
-        ("http://[1.2.3.4]/", "no IPv6 address"),
-        ("http://a[::1]/", "whole IPv6 address"),
+        ("../a", "expected a scheme or an absolute path"),
+        ("://a", "missing scheme before `:`"),
+        ("http://a:b/", "port is not a number"),
+        ("http://a b/", "invalid character in host"),
+        ("http://[::1/", "missing closing `]`"),
+        ("http://[1.2.3.4]/", "invalid IPv6 address"),
+        ("http://a[::1]/", "entire IPv6 address"),
         ("http://a/%zz", "two hexadecimal digits"),
         ("http://a/\n", "control characters"),
-        ("http://a<b@c/", "its user"),
+        ("http://a<b@c/", "userinfo"),
     ] {
         assert!(Url::read(text).unwrap_err().contains(why), "{text:?}");
     }
