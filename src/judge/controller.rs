@@ -18,13 +18,14 @@ use crate::request::{Operation, Request, User};
 /// With more namespaces than this, the permission is checked cluster-wide.
 const MAX_NAMESPACES: usize = 16;
 
-/// One way for an account to be a controller.
+/// One set of permissions that identifies a ServiceAccount as a controller.
 #[derive(Debug, Clone)]
 pub(crate) struct Check {
     role: Recognition,
     /// All of these must be granted.
     required: Vec<Permission>,
-    /// A permission that only a wildcard rule grants. If it is granted, the others say nothing about the account.
+    /// A permission that only a wildcard rule grants. If it is granted, the other permissions do
+    /// not identify the ServiceAccount.
     wildcard: Option<Permission>,
 }
 
@@ -43,7 +44,8 @@ impl Check {
     }
 }
 
-/// Returns the role of the first check that holds; `None` if that depends on a permission that is unknown.
+/// Returns the role of the first check that passes, or `None` if the result depends on an unknown
+/// permission.
 pub(crate) fn recognize(
     checks: &[Check],
     is_granted: impl Fn(&Permission) -> Option<bool>,
@@ -134,8 +136,8 @@ fn owner_group(object: &Object) -> Option<&str> {
     Some(group_version(controller.get("apiVersion")?.as_str()?).0)
 }
 
-/// A write to a chaos object comes from its controller if the account may delete every pod that the write could affect:
-/// such an account gains nothing by forging it.
+/// A write to a chaos object is attributed to its controller if the ServiceAccount may delete every
+/// pod that the write could affect: such a ServiceAccount gains nothing by forging the write.
 fn tool_checks(old: Option<&Object>, new: &Object, around: &Surroundings) -> Vec<Check> {
     let own = Some(new.reference().namespace.as_str()).filter(|it| !it.is_empty());
     if old.is_none() && new.is("chaos-mesh.org", "WorkflowNode") {
@@ -191,8 +193,8 @@ fn target_namespaces(object: &Object, around: &Surroundings) -> Vec<Option<Strin
     found
 }
 
-/// Everyone who deletes a pod is authorized to, so a controller is recognized by what only it needs: writing the status
-/// of its own resources.
+/// Every caller that deletes a pod is authorized to, so a controller is recognized by a permission
+/// that only it needs: writing the status of its own resources.
 fn removal_checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
     let (namespace, user) = (request.target.namespace.as_str(), &request.user);
     let pod = inventory.find_pod(namespace, &request.target.name);
@@ -260,8 +262,8 @@ fn wildcard(namespace: &str) -> Permission {
     )
 }
 
-/// Returns true if a pod is removed, or a node changed, by the `chaosServiceAccount` of a live ChaosEngine that can reach
-/// it. The engine was judged with all that it does.
+/// Returns true if a pod is removed, or a node changed, by the `chaosServiceAccount` of a live
+/// ChaosEngine that can reach it. The engine was already judged with all of its actions.
 pub(super) fn is_by_live_engine(request: &Request, inventory: &Inventory) -> bool {
     let target = &request.target;
     let pod = inventory.find_pod(&target.namespace, &target.name);

@@ -1,5 +1,5 @@
-//! Requests that only continue what already runs. Denying them would stop a backup or a rollout without anyone having
-//! changed what it does, so their violations are warnings.
+//! Requests that only continue something that is already running. Denying them would stop a backup
+//! or a rollout whose behaviour has not changed, so their violations become warnings.
 
 use super::Court;
 use crate::blast::{self, FaultReach};
@@ -10,7 +10,8 @@ const UNCHANGED: &str = "admitted because the update leaves the harmful part unc
 const CHILD: &str = "admitted because its owner already exists and is not labelled as chaos";
 
 impl Court<'_> {
-    /// Returns why a request is admitted whatever it violates. `read` reads the old object as `experiment` was read.
+    /// Returns the reason to admit a request despite its violations, if there is one. `read` must
+    /// parse the old object the same way as `experiment` was parsed.
     pub(super) fn continues_existing(
         self,
         experiment: &Experiment,
@@ -25,7 +26,8 @@ impl Court<'_> {
         self.request.object.as_ref()?;
         let before = read(old)?;
         let is_unchanged = if experiment.declared {
-            // What starts once, such as a chaos tool's experiment, starts again when it is changed.
+            // An object that runs once, such as a chaos tool's experiment, runs again when it is
+            // changed.
             let keeps_running = fault::is_workload(object) && !fault::runs_once(object);
             keeps_running && !fault::arms(old, object) && is_same(experiment, &before)
         } else {
@@ -48,7 +50,8 @@ impl Court<'_> {
         }
     }
 
-    /// Returns true if every fault of `new` is one that `old` had, on no more pods and no more often.
+    /// Returns true if `old` already had every fault of `new`, on at least the same pods and at
+    /// least as often.
     fn is_within(self, new: &Experiment, old: &Experiment) -> bool {
         let gap = |it: &Experiment| it.schedule.as_ref().map(|it| it.shortest_gap);
         let [reaches, reached] = [new, old].map(|it| blast::measure(it, self.inventory).faults);

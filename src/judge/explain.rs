@@ -1,4 +1,4 @@
-//! A verdict in words: the same lines from `kubectl apply` and from the command line.
+//! Renders a verdict as text. `kubectl apply` and the CLI show the same lines.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -13,26 +13,27 @@ use crate::inventory::Inventory;
 use crate::policy::{self, Enforcement, Violation};
 use crate::request::User;
 
-/// What is said where no policy protects anything.
+/// Warning for a cluster without policies.
 pub(super) const UNPROTECTED: &str =
-    "no BlastRadiusPolicy is in force: nothing is protected, and everything is allowed";
+    "no BlastRadiusPolicy is in effect, so nothing is protected and all requests are allowed";
 
-/// What is said where nobody would be hit as things are.
-pub(crate) const NOBODY: &str = "it matches no pod now, and stays armed until it ends";
+/// Headline for an experiment that currently matches no pods.
+pub(crate) const NOBODY: &str =
+    "it matches no pods now, but can hit pods that appear before it ends";
 
-/// Longest warning that the API server passes on uncut, in characters.
+/// Maximum length of a warning that the API server does not truncate, in characters.
 const LONGEST_WARNING: usize = 256;
 
-/// How many pods a witness names.
+/// Maximum number of pods that are named in a witness.
 const WITNESSES: usize = 5;
 
-/// What could happen, a line for each database or workload.
+/// Describes the worst case, with one line for each database or workload.
 pub(super) fn headline(
     experiment: &Experiment,
     blast: &BlastRadius,
     inventory: &Inventory,
 ) -> Vec<Prospect> {
-    // Pods that have finished are of no group that could lose them.
+    // Finished pods do not count towards the size of any group.
     let counted = |impact: &&Impact| impact.size > 0 || impact.hits > 0;
     let impacts = blast.impacts.iter().filter(counted);
     let prospect = |impact| Prospect {
@@ -45,13 +46,13 @@ pub(super) fn headline(
     let cuts = cuts.map(|cut| Prospect::from(cut.as_str()));
     let lines: Vec<Prospect> = impacts.map(prospect).chain(cuts).chain(unknown).collect();
     if experiment.faults.is_empty() {
-        return vec!["it injects nothing".into()];
+        return vec!["it injects no faults".into()];
     }
     let over = |fault: &Fault| fault.lifetime == Lifetime::Never;
     match (lines.is_empty(), blast.candidates.is_empty()) {
         (false, _) => lines,
         (true, _) if experiment.faults.iter().all(over) => {
-            vec!["it injects nothing, since its end has passed".into()]
+            vec!["it injects no faults because it has already ended".into()]
         }
         (true, true) => vec![NOBODY.into()],
         (true, false) => vec!["it matches only pods that have finished".into()],
@@ -65,7 +66,7 @@ fn line(experiment: &Experiment, impact: &Impact, inventory: &Inventory) -> Stri
         .filter_map(|index| experiment.faults.get(*index));
     let faults: Vec<&Fault> = reaching.collect();
     let mut text = format!(
-        "it may hit {} of {} pods of {}",
+        "it can hit {} of {} pods of {}",
         impact.hits,
         impact.size,
         inventory.group(impact.group)
@@ -98,17 +99,17 @@ fn target(fault: &Fault) -> Option<&Target> {
     }
 }
 
-/// How long a fault lasts, a phrase.
+/// Formats the lifetime of a fault as a phrase.
 pub(crate) fn lasting(lifetime: Lifetime) -> String {
     match lifetime {
         Lifetime::For(duration) => format!("for {}", format_duration(duration)),
         Lifetime::Instant => "once".to_owned(),
-        Lifetime::Forever => "without an end".to_owned(),
-        Lifetime::Never => "never, since its end has passed".to_owned(),
+        Lifetime::Forever => "indefinitely".to_owned(),
+        Lifetime::Never => "never, because it has already ended".to_owned(),
     }
 }
 
-/// How many are drawn, a phrase.
+/// Formats a selection mode as a phrase.
 fn mode(mode: Mode) -> String {
     match mode {
         Mode::One => "mode one".to_owned(),
@@ -116,15 +117,15 @@ fn mode(mode: Mode) -> String {
         Mode::Fixed(count) => format!("mode fixed, value \"{count}\""),
         Mode::Percent(percent) => format!("mode fixed-percent, value \"{percent}\""),
         Mode::UpToPercent(percent) => format!("mode random-max-percent, value \"{percent}\""),
-        Mode::AtLeastOne(percent) => format!("{percent} percent, at least one"),
+        Mode::AtLeastOne(percent) => format!("{percent}%, at least one pod"),
         Mode::Nearest { percent, most } if most < u64::MAX => {
-            format!("{percent} percent, at most {most}")
+            format!("{percent}%, at most {most}")
         }
-        Mode::Nearest { percent, .. } => format!("{percent} percent, rounded to the nearest"),
+        Mode::Nearest { percent, .. } => format!("{percent}%, rounded to the nearest pod"),
     }
 }
 
-/// What the author should know, each short enough for the API server.
+/// Returns the warnings for a verdict, each truncated to the API server's limit.
 pub(super) fn warnings(
     assessment: &Assessment,
     verdict: &Verdict,
@@ -154,31 +155,35 @@ pub(super) fn warnings(
         warnings.extend(cut_by_loss(experiment));
     }
     if court.inventory.assumed() {
-        warnings.push("pods were assumed from manifests, all of them healthy".to_owned());
+        warnings.push("pods were inferred from manifests and assumed to be healthy".to_owned());
     }
     warnings.iter().map(|warning| shortened(warning)).collect()
 }
 
 impl Assessment {
-    /// Why what is known of the databases within reach may be out of date, a sentence each.
+    /// Returns one warning for each reachable database whose state may have been read incorrectly
+    /// or may be out of date.
     #[must_use]
     pub fn doubts(&self, inventory: &Inventory) -> Vec<String> {
         let reached = self.blast.impacts.iter().map(|impact| impact.group);
         let doubt = |id| {
             let doubt = inventory.group(id).database.as_ref()?.doubt.as_ref()?;
             let name = inventory.group_name(id);
-            Some(format!("{name} may not be understood: {doubt}"))
+            Some(format!(
+                "the state of {name} may have been read incorrectly: {doubt}"
+            ))
         };
         reached.filter_map(doubt).collect()
     }
 }
 
-/// A note as a warning.
+/// Formats a note as a warning.
 pub(super) fn note(note: &Note) -> String {
     shortened(&format!("{}: {}", note.field, note.message))
 }
 
-/// A fault is called after the packets that it loses, also where it loses so many that it cuts off.
+/// Explains why packet loss counts as isolation: the action is still named after the loss, even
+/// when the loss is high enough to cut a pod off.
 fn cut_by_loss(experiment: &Experiment) -> Option<String> {
     let cuts = |fault: &Fault| {
         let percent = fault.intensity.loss_percent.filter(|it| *it < 100)?;
@@ -186,36 +191,37 @@ fn cut_by_loss(experiment: &Experiment) -> Option<String> {
     };
     let (action, percent) = experiment.faults.iter().find_map(cuts)?;
     Some(format!(
-        "{action} of {percent}% cuts off, because replication does not get through; under \
-         {EXTREME_LOSS}% it would only slow"
+        "{action} of {percent}% counts as isolation because replication cannot get through; \
+         below {EXTREME_LOSS}% it counts only as degradation"
     ))
 }
 
-/// What its tool cannot select now is judged as it may select later.
+/// Warns about a fault whose tool cannot select pods yet. It is judged by what the tool may select
+/// later.
 fn waits_for_a_node(assessment: &Assessment) -> Option<String> {
     let mut faults = assessment.blast.faults.iter();
     let waits = faults.any(|reach| reach.fails);
     waits.then(|| {
-        "it names a node that does not exist: its tool waits for that, and pods may be anywhere by then"
+        "the experiment names a node that does not exist; the chaos tool waits for that node, and any pod may be running there by then"
             .to_owned()
     })
 }
 
-/// A pod without a network of its own shares the fault with its node.
+/// Warns that a network fault on a `hostNetwork` pod also affects its node.
 fn on_the_network_of_a_node(assessment: &Assessment, inventory: &Inventory) -> Option<String> {
     let mut faults = assessment.blast.faults.iter();
     let pod = inventory.pod(faults.find_map(|reach| reach.on_node_network)?);
     Some(format!(
-        "{}/{} uses the network of its node: the tool refuses it, or disturbs the whole node",
+        "pod {}/{} uses the host network; the chaos tool either rejects the fault or disrupts the whole node",
         pod.namespace, pod.name
     ))
 }
 
-/// Databases whose operator takes a primary that had no time to stop for one that is still there:
-/// API group and kind.
+/// API group and kind of databases whose operator does not notice that a force-killed primary is
+/// gone.
 const MISLED: &[(&str, &str)] = &[("postgresql.cnpg.io", "Cluster")];
 
-/// A primary that is killed at once shows nothing of a failover.
+/// Warns that killing a primary without a grace period does not test failover.
 fn without_a_grace(assessment: &Assessment, inventory: &Inventory) -> Vec<String> {
     let Assessment { experiment, blast } = assessment;
     let at_once = |index: &usize| {
@@ -229,35 +235,37 @@ fn without_a_grace(assessment: &Assessment, inventory: &Inventory) -> Vec<String
     misled
         .map(|group| {
             format!(
-                "the primary of {group} would be killed without time to stop, which misleads its \
-                 operator: a grace period of 1 second or more shows a real failover"
+                "the primary of {group} would be killed without a grace period, so its operator \
+                 would not notice that it is gone; use a grace period of at least 1 second to \
+                 test a real failover"
             )
         })
         .collect()
 }
 
-/// What a tool does next, and its user may not expect.
+/// Warns about what the chaos tool does after one of its runs or steps is denied.
 fn tool_warnings(verdict: &Verdict, court: Court<'_>) -> Option<String> {
     let object = court.request.object.as_ref()?;
     let (kind, name) = object.controller()?;
     let next = match kind {
-        "Schedule" => "makes no further run until it is changed",
-        "WorkflowNode" => "goes on to the next step, or never ends without a deadline",
+        "Schedule" => "starts no further runs until it is changed",
+        "WorkflowNode" => "continues with the next step, or never finishes if it has no deadline",
         _ => return None,
     };
     let denied = verdict.decision == Decision::Deny;
-    denied.then(|| format!("{kind} {name}, whose run this is, {next}"))
+    denied.then(|| format!("after this denial, the parent {kind} {name} {next}"))
 }
 
-/// Runs and steps are asked for by their tool, and not by whoever wrote what they are made of. That would only show when
-/// the first of them is denied.
+/// Warns if a policy would deny the runs or steps of this object. They are created by the chaos
+/// tool's ServiceAccount, not by the object's author, so the problem would otherwise show up only
+/// when the first one is denied.
 fn keeps_out_its_runs(
     assessment: &Assessment,
     verdict: &Verdict,
     court: Court<'_>,
 ) -> Option<String> {
     let account = fault::account_of_runs(&assessment.experiment.object)?;
-    // Where it runs elsewhere, its account has another name.
+    // If the tool is installed elsewhere, its ServiceAccount has a different name.
     let is_known = court.policies.accounts().tools.is_empty();
     if !is_known || verdict.decision == Decision::Deny {
         return None;
@@ -268,15 +276,15 @@ fn keeps_out_its_runs(
     let user = User::service_account(place, name);
     let policy = policy::barring(court.policies, &case, &user)?;
     Some(format!(
-        "what is made of this would be denied: accounts.allow of policy {policy} does not list {account}, which makes it"
+        "the runs or steps of this object would be denied: they are created by {account}, which is not in accounts.allow of policy {policy}"
     ))
 }
 
 pub(super) fn summary(violation: &Violation) -> String {
     format!(
-        "{} by {}: {}",
+        "{} ({}): {}",
         violation.word(),
-        violation.source(),
+        violation.label(),
         violation.message
     )
 }
@@ -290,7 +298,7 @@ fn shortened(text: &str) -> String {
 }
 
 impl Verdict {
-    /// The verdict as people read it: what could happen, then everything that is not kept.
+    /// Renders the verdict as human-readable text: the worst case, followed by the violations.
     #[must_use]
     pub fn explain(&self) -> String {
         let word = match self.decision {
@@ -328,7 +336,7 @@ fn paragraph(violation: &Violation, width: usize) -> String {
     let source = if violation.policy.is_empty() {
         String::new()
     } else {
-        format!("{}: ", violation.source())
+        format!("{}: ", violation.label())
     };
     let indent = format!("\n  {:width$}  ", "");
     let message = violation.message.replace('\n', &indent);
@@ -337,13 +345,13 @@ fn paragraph(violation: &Violation, width: usize) -> String {
     let remedy = (!violation.remedy.is_empty()).then(|| violation.remedy.clone());
     let advice: Vec<String> = place.into_iter().chain(remedy).collect();
     if !advice.is_empty() {
-        let _ = writeln!(text, "  {:width$}  {}", "", advice.join("; "));
+        let _ = writeln!(text, "  {:width$}  {}", "", advice.join(": "));
     }
     text
 }
 
 impl Suggestion {
-    /// The suggestion as people read it.
+    /// Renders the suggestion as a sentence.
     #[must_use]
     pub fn sentence(&self) -> String {
         let changes: Vec<String> = self
@@ -351,7 +359,7 @@ impl Suggestion {
             .iter()
             .map(|change| format!("{}: {}", change.field, change.value))
             .collect();
-        format!("it would be allowed with {}", changes.join(", "))
+        format!("the request would be allowed with {}", changes.join(", "))
     }
 }
 
@@ -365,7 +373,10 @@ mod tests {
             percent: 50,
             most: 2,
         };
-        assert_eq!(mode(bounded), "50 percent, at most 2");
-        assert_eq!(lasting(Lifetime::Never), "never, since its end has passed");
+        assert_eq!(mode(bounded), "50%, at most 2");
+        assert_eq!(
+            lasting(Lifetime::Never),
+            "never, because it has already ended"
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The whole product as one pure function: a request held against the cluster and the policies.
+//! Judges an admission request against the inventory and the policies, as one pure function.
 
 pub(crate) mod controller;
 mod existing;
@@ -31,7 +31,7 @@ use crate::policy::{self, Case, Enforcement, PolicySet, Reason, Violation};
 use crate::request::Request;
 use refusal::{broken, rule, unlisted};
 
-/// Judges a request. Total: every request gets a verdict, whatever it holds.
+/// Judges a request. Every request gets a verdict, regardless of its content.
 #[must_use]
 pub fn judge(
     inventory: &Inventory,
@@ -56,31 +56,35 @@ pub fn judge(
         && let Some(hint) = court.controller_hint()
         && let Some(last) = verdict.violations.last_mut()
     {
-        // Controllers log the message of a denial, and not always its warnings.
+        // Controllers log the denial message but not always the warnings, so the hint goes into the
+        // message.
         let separator = if last.remedy.is_empty() { "" } else { "; " };
         last.remedy = format!("{}{separator}{hint}", last.remedy);
     }
     verdict
 }
 
-/// Whether it is a pod of a Job that is there. That was judged as a whole, with its deadline and under its own name,
-/// whether it says that it is chaos or not, and whatever it is promised covers its pods.
+/// Returns true if the object is a pod of an existing Job. The Job was judged as a whole, with its
+/// deadline and under its own name, whether or not it is declared as chaos, and its reservation
+/// covers its pods.
 fn is_part_of_a_job(inventory: &Inventory, request: &Request, object: &Object) -> bool {
-    // Anybody may write down an owner; who makes pods of Jobs is the cluster itself.
+    // Any user can set an owner reference, but only the control plane creates the pods of a Job.
     let made = object.is("", "Pod") && fault::is_system_account(&request.user);
     let Some(("Job", name)) = object.controller().filter(|_| made) else {
         return false;
     };
     let place = &object.reference().namespace;
     let is_it = |it: &ObjectRef| it.kind == "Job" && it.namespace == *place && it.name == name;
-    // What was promised to a Job is known before it is in sight, and its pods are made at once.
+    // A Job's reservation is known before the watch reports the Job, and its pods are created
+    // immediately.
     let mut live = inventory.active().iter();
     inventory.has_job(place, name) || live.any(|it| is_it(&it.experiment.object))
 }
 
-/// What counts beside an object: all that is live but what does the same. That is the same object with the same spec,
-/// as when it goes on after a pause, and what makes a new one. A changed one is another experiment, and what the old
-/// one holds stays held.
+/// Returns the inventory without the live experiments that duplicate `object`: the same object with
+/// an unchanged spec (as when it resumes after a pause), or the parent of a new object. An object
+/// with a changed spec counts as a separate experiment, and the pods of the old version remain
+/// affected.
 fn beside<'i>(court: Court<'i>, object: &Object) -> Cow<'i, Inventory> {
     let spec = |object: &Object| object.value().get("spec").cloned();
     match &court.request.old_object {
@@ -100,13 +104,15 @@ fn beside<'i>(court: Court<'i>, object: &Object) -> Cow<'i, Inventory> {
     }
 }
 
-/// What the API server tells of whoever shows the token of a pod: its name.
+/// Key in `userInfo.extra` under which the API server reports the name of the pod that a token is
+/// bound to.
 const ASKING_POD: &str = "authentication.kubernetes.io/pod-name";
-/// The label by which the cluster ties the pods of a Job to it.
+/// Label that Kubernetes sets on the pods of a Job.
 const JOB: &str = "batch.kubernetes.io/job-name";
 
-/// What counts beside something that does not say that it is chaos, such as a pod deleted: all that is live but the
-/// program that asks for it, if that does not say so either. It was judged with all that it does, and this is what it does.
+/// For a request that is not declared as chaos, such as a pod deletion, returns the inventory
+/// without the Job or Pod that sent it, unless that is declared as chaos. The sender was already
+/// judged with all of its actions, including this one.
 fn beside_its_program<'i>(court: Court<'i>, experiment: &Experiment) -> Cow<'i, Inventory> {
     let (user, inventory) = (&court.request.user, court.inventory);
     let place = user.as_service_account();
@@ -128,7 +134,7 @@ fn beside_its_program<'i>(court: Court<'i>, experiment: &Experiment) -> Cow<'i, 
     })
 }
 
-/// What a verdict depends on.
+/// Inputs of a verdict.
 #[derive(Clone, Copy)]
 struct Court<'a> {
     inventory: &'a Inventory,
@@ -142,7 +148,8 @@ impl Court<'_> {
         self.policies.is_by_tool(self.request)
     }
 
-    /// Whether a controller asks, or nobody does, as where files are judged.
+    /// Returns true if the request comes from a controller, or has no user, as when files are
+    /// judged.
     fn is_by_controller(self) -> bool {
         let (user, trust) = (&self.request.user, self.policies.trust());
         let known = fault::is_system_account(user) || trust.is_operator(user);
@@ -155,7 +162,7 @@ impl Court<'_> {
         let is_looping = trust.recognition == Recognition::Looping;
         match (occasion, inventory.unavailable()) {
             (Occasion::Pass(why), _) => Verdict::passed(request, why),
-            // A policy is validated by itself, so it can be fixed at any time.
+            // A policy is validated without the inventory, so it can be fixed at any time.
             (Occasion::Rule(object), _) => rule(request, object),
             (Occasion::Forged(_), _) if is_looping && self.only_saves_records() => Verdict::passed(
                 request,
@@ -269,7 +276,7 @@ impl Court<'_> {
         verdict
     }
 
-    /// Passes what does nothing by itself, and says what its author should know.
+    /// Passes an object that injects nothing by itself, and returns its notes as warnings.
     fn noted(self, experiment: &Experiment) -> Verdict {
         let notes = experiment.notes.iter().map(explain::note);
         Verdict {
@@ -278,7 +285,7 @@ impl Court<'_> {
         }
     }
 
-    /// Measures an experiment and lists everything it does not keep.
+    /// Computes the blast radius of an experiment and returns it with all violations.
     fn violations(self, experiment: &Experiment) -> (BlastRadius, Vec<Violation>) {
         let blast = blast::measure(experiment, self.inventory);
         let case = self.case(experiment, &blast);

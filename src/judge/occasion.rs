@@ -1,37 +1,38 @@
-//! Whether a request could inject anything at all.
+//! Classifies a request by whether it could inject a fault.
 //!
-//! The tools keep their bookkeeping in the same objects that people write, so most requests are
-//! their controllers' own: finalizers, records, phases. Refusing one of those makes a tool inject
-//! again, or never recover. They pass before anything is looked up, and deletions always do.
+//! Chaos tools store their own state in the objects that users write, so most requests come from
+//! their controllers and update finalizers, records or phases. Denying one of those makes the tool
+//! inject again or never recover. They pass before any lookup, and so do all deletions of chaos
+//! objects.
 
 use crate::fault::{self, Accounts, Recognition, Trust, Unreadable};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, Request, User};
 
-/// What a request amounts to.
+/// Classification of a request.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Occasion<'a> {
-    /// It injects nothing; the phrase says why.
+    /// The request injects nothing. The string is the reason, which reports use as a key.
     Pass(&'static str),
-    /// It may inject what this object describes.
+    /// The request may inject the faults that this object describes.
     Injection(&'a Object),
-    /// It writes this policy or exemption, by which others will be judged.
+    /// The request writes this policy or exemption.
     Rule(&'a Object),
-    /// It takes this object away, which is a fault of its own.
+    /// The request deletes or evicts this pod, which is itself a fault.
     Removal(&'a Object),
-    /// It changes an object that is no chaos, and the change may be.
+    /// The request updates an object that is not a chaos object, and the update may be a fault.
     Change {
-        /// The object before.
+        /// The object before the update.
         old: &'a Object,
-        /// The object after.
+        /// The object after the update.
         new: &'a Object,
     },
-    /// It sets what only the tool may set, so that the selector would not be asked.
+    /// The request sets a field that only the chaos tool may set, which would bypass the selector.
     Forged(Unreadable),
 }
 
-/// What `request` amounts to, where these accounts are known.
+/// Classifies `request`, given the configured accounts.
 #[must_use]
 pub fn occasion<'r>(request: &'r Request, accounts: &Accounts) -> Occasion<'r> {
     let recognition = Recognition::Unchecked;
@@ -58,7 +59,8 @@ fn creation<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
         return Occasion::Pass("no object");
     };
     if request.subresource == "eviction" {
-        // Budgets are asked about it too, but know of no primary.
+        // The API server checks evictions against PodDisruptionBudgets, but those do not know which
+        // pod is the primary.
         return taken_away(request, object, trust);
     }
     if !request.subresource.is_empty() {
@@ -89,7 +91,8 @@ fn update<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     if is_controller_write(&request.user, (old, new), trust) {
         return Occasion::Pass(BOOKKEEPING);
     }
-    // A finalizer may hold it for long, and what it says takes effect meanwhile.
+    // A finalizer can delay the deletion for a long time, and spec changes still take effect until
+    // then.
     if new.is_leaving() && !differs(old, new, "spec") {
         return Occasion::Pass("it is being deleted");
     }
@@ -111,7 +114,7 @@ fn update<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     }
     let by_change = fault::acts_by_change(new);
     if fault::is_system_account(&request.user) && (by_change || fault::is_workload(new)) {
-        // A controller carries out what was judged, and must be able to undo it.
+        // A controller applies what was already judged, and must be able to revert it.
         return Occasion::Pass("the cluster's own housekeeping");
     }
     if by_change {
@@ -128,8 +131,8 @@ fn update<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
 
 const BOOKKEEPING: &str = "the tool's own bookkeeping";
 
-/// Whether a tool's controller writes what it has to. Whatever else its account changes is judged as if anybody had: pods
-/// that people make may run as it.
+/// Returns true if a chaos tool's controller makes one of its routine updates. Any other change by
+/// its ServiceAccount is judged normally, because user-created pods may run as that ServiceAccount.
 fn is_controller_write(user: &User, (old, new): (&Object, &Object), trust: Trust<'_>) -> bool {
     let group = &new.reference().group;
     trust.is_tool(user) && fault::carries_out(old, new)
@@ -137,7 +140,7 @@ fn is_controller_write(user: &User, (old, new): (&Object, &Object), trust: Trust
         || trust.is_controller(user, group) && fault::is_controller_update(old, new)
 }
 
-/// Whether the object is one of our own, by which others are judged.
+/// Returns true if the object is a BlastRadiusPolicy or an Exemption.
 fn is_rule(object: &Object) -> bool {
     object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION)
 }
@@ -158,7 +161,8 @@ fn removal<'r>(request: &'r Request, trust: Trust<'_>) -> Occasion<'r> {
     taken_away(request, object, trust)
 }
 
-/// A pod deleted, or evicted: whoever keeps the cluster or a database in order may do it.
+/// Classifies a pod deletion or eviction. The control plane, chaos tools and database operators are
+/// always allowed to do this.
 fn taken_away<'a>(request: &Request, object: &'a Object, trust: Trust<'_>) -> Occasion<'a> {
     let user = &request.user;
     if fault::is_system_account(user) || trust.is_tool(user) {
@@ -172,7 +176,7 @@ fn taken_away<'a>(request: &Request, object: &'a Object, trust: Trust<'_>) -> Oc
 
 const OWN_WORK: &str = "a database operator's own work";
 
-/// Whether the operator of a database writes what it runs its database with.
+/// Returns true if a database operator writes a workload.
 fn is_own_work(request: &Request, object: &Object, trust: Trust<'_>) -> bool {
     trust.is_operator(&request.user) && fault::is_workload(object)
 }
@@ -191,7 +195,8 @@ mod tests {
     const ARGO: &str = "system:serviceaccount:argo:argo";
     const LITMUS: &str = "system:serviceaccount:litmus:litmus-admin";
 
-    /// Whether it passes when this account changes the spec of an object from one to the other.
+    /// Returns true if the request passes when `user` changes an object from the first spec to the
+    /// second.
     fn passes(user: &str, (api_version, kind): (&str, &str), specs: [&Value; 2]) -> bool {
         let object = |spec: &Value| {
             let metadata = json!({"name": "a", "namespace": "db"});

@@ -1,5 +1,6 @@
-//! What an object does, as far as its author is believed. Anybody may write down an owner, or a workflow of which
-//! something is a step; their controllers write the truth.
+//! Parses an object, trusting its claims about its origin only as far as the sender is trusted. Any
+//! user can set an owner reference or a workflow label, so they count only when a controller writes
+//! them.
 
 use std::borrow::Cow;
 
@@ -10,8 +11,8 @@ use crate::fault::{self, Action, Experiment, Lifetime, Note, Surroundings, Unrea
 use crate::inventory::Inventory;
 use crate::object::Object;
 
-/// Reads what is to be injected. Chaos Mesh makes the steps of a workflow without a duration, because the deadlines
-/// that the workflow was judged with end them.
+/// Parses the faults that an object injects. Chaos Mesh creates workflow steps without a duration,
+/// because they are ended by the deadlines that the workflow was judged with.
 pub(super) fn read(court: Court<'_>, object: &Object) -> Result<Option<Experiment>, Unreadable> {
     let Some(mut experiment) = labelled(court, object, court.inventory.surroundings())? else {
         let changed = court.request.old_object.is_some();
@@ -21,7 +22,7 @@ pub(super) fn read(court: Court<'_>, object: &Object) -> Result<Option<Experimen
             Ok(None)
         };
     };
-    // A Schedule among the steps says itself how long each of its runs lasts.
+    // A Schedule step specifies the duration of its own runs.
     let ends_with_it = court.is_by_tool() && object.reference().kind != "Schedule";
     let workflow = ends_with_it.then(|| workflow(object, court.inventory));
     if let Some(workflow) = workflow.flatten() {
@@ -34,7 +35,8 @@ pub(super) fn read(court: Court<'_>, object: &Object) -> Result<Option<Experimen
     Ok(Some(experiment))
 }
 
-/// Returns true if a request is not declared chaos, and what is left of an unavailable inventory shows no evidence.
+/// Returns true if a request is not declared as chaos, and the remaining data of an unavailable
+/// inventory shows no evidence of chaos.
 pub(super) fn lacks_evidence(court: Court<'_>, occasion: &Occasion<'_>) -> bool {
     let (read, object) = match *occasion {
         Occasion::Injection(object) if !fault::is_of_a_tool(object) => {
@@ -54,7 +56,7 @@ pub(super) fn lacks_evidence(court: Court<'_>, occasion: &Occasion<'_>) -> bool 
     read.is_ok_and(|it| it.is_none_or(is_ordinary))
 }
 
-/// Gives a Job the chaos label of its CronJob, which Kubernetes does not pass on.
+/// Copies the chaos label of a CronJob to its Job, since Kubernetes does not propagate it.
 pub(super) fn with_inherited_label<'o>(
     object: &'o Object,
     inventory: &Inventory,
@@ -72,8 +74,8 @@ pub(super) fn with_inherited_label<'o>(
     })
 }
 
-/// Reads an object with the engine of Litmus that its label names, which was judged with all that it makes; without it
-/// where somebody else has written that down.
+/// Parses an object, honouring its `chaosUID` label only if the sender is trusted. The label names
+/// a Litmus ChaosEngine, which was judged together with everything it creates.
 fn labelled(
     court: Court<'_>,
     object: &Object,
@@ -89,21 +91,22 @@ fn labelled(
         experiment.notes.push(Note {
             field: "metadata.labels.chaosUID".to_owned(),
             message: format!(
-                "no ChaosEngine answers for this, because {user} is not the chaosServiceAccount of one that it names"
+                "the label is ignored because {user} is not the chaosServiceAccount of a ChaosEngine with that UID"
             ),
         });
     }
     Ok(read)
 }
 
-/// Reads an object with its owner, which knows what its programs do; without one where somebody else has written that
-/// down.
+/// Parses an object, honouring its owner reference only if a controller sent the request. An owner
+/// vouches for the containers of its own workloads.
 fn owned(
     court: Court<'_>,
     object: &Object,
     around: &Surroundings,
 ) -> Result<Option<Experiment>, Unreadable> {
-    // Who runs a CronJob by hand (`kubectl create job --from`) names it, and it answers for nothing.
+    // A Job from `kubectl create job --from` names its CronJob as the owner, and a CronJob vouches
+    // for nothing anyway.
     let is_run = |kind: &str| kind == "CronJob" && object.is("batch", "Job");
     let is_doubtful = |owner: &(&str, &str)| {
         fault::is_workload(object) && !is_run(owner.0) && !court.is_by_controller()
@@ -120,21 +123,21 @@ fn owned(
         experiment.notes.push(Note {
             field: "metadata.ownerReferences".to_owned(),
             message: format!(
-                "{kind} {name} does not answer for this, because {user} is no controller that is known: \
-                 accounts.operators names those of operators"
+                "the owner {kind} {name} is ignored because {user} is not a recognized \
+                 controller; if it is an operator, add it to the setting accounts.operators"
             ),
         });
     }
     Ok(Some(experiment))
 }
 
-/// The workflow of which an object says that it is a step, where that is live.
+/// Returns the live workflow that the object claims to be a step of.
 fn workflow<'i>(object: &Object, inventory: &'i Inventory) -> Option<&'i Experiment> {
     let mut live = inventory.active().iter().map(|it| &*it.experiment);
     live.find(|it| it.object.kind == "Workflow" && fault::is_step_of(object, &it.object))
 }
 
-/// How long an action may last in any of the steps of a workflow.
+/// Returns the longest lifetime of an action in any step of a workflow.
 fn longest(workflow: &Experiment, action: Action) -> Lifetime {
     let same = workflow.faults.iter().filter(|it| it.action == action);
     let ends = same.map(|it| match it.lifetime {
@@ -163,7 +166,8 @@ mod tests {
         Object::new(value).unwrap()
     }
 
-    /// A pod, and a workflow that fails it until this deadline, and kills it every hour where that is wanted.
+    /// Builds an inventory with one pod and a workflow that fails it until `deadline`. If `kills`
+    /// is set, the workflow also kills the pod every hour.
     fn world(deadline: Option<&str>, kills: bool) -> Inventory {
         let pod = json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "pg", "namespace": "db", "labels": {"app": "pg"}},
@@ -198,7 +202,7 @@ mod tests {
         json!({"action": "pod-kill", "mode": "one", "selector": {"labelSelectors": {"app": "pg"}}})
     }
 
-    /// What is said to the step that this account makes.
+    /// Returns the violation reasons for a workflow step that `user` creates.
     fn said(user: &str, deadline: Option<&str>) -> Vec<String> {
         told((user, step()), &world(deadline, false))
     }
@@ -276,7 +280,8 @@ mod tests {
         }
     }
 
-    /// What is said to a pod of this account which mounts the claim of a database, and names an operator as its owner.
+    /// Judges a pod created by `user` that mounts a database's PVC and names an operator's resource
+    /// as its owner.
     fn mounted(user: &str) -> Verdict {
         let owner = json!({"apiVersion": "example.com/v1", "kind": "Widget", "name": "w", "controller": true});
         mounts(user, |spec| {
@@ -285,7 +290,7 @@ mod tests {
         })
     }
 
-    /// What is said to an object of this account whose pods, of this spec, mount the claim of a database.
+    /// Judges an object created by `user` whose pods mount a database's PVC.
     fn mounts(user: &str, made: impl FnOnce(Value) -> Value) -> Verdict {
         let labels = json!({"app": "postgresql"});
         let volumes = json!([{"name": "v", "persistentVolumeClaim": {"claimName": "data-pg-0"}}]);

@@ -1,6 +1,8 @@
-//! Which changes to Chaos Mesh's records are safe to admit from an account that is not recognized as its controller.
+//! Decides which changes to Chaos Mesh's records are safe to admit from a ServiceAccount that is
+//! not recognized as its controller.
 //!
-//! Chaos Mesh injects first and saves its records afterwards. Each time the save is denied, it selects and injects again.
+//! Chaos Mesh injects first and saves its records afterwards. Each time the save is denied, it
+//! selects and injects again.
 
 use std::collections::BTreeSet;
 

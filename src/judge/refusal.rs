@@ -1,5 +1,5 @@
-//! What is denied without being measured: what cannot be read, or used as it is written, and what nobody can judge as
-//! things are.
+//! Denials that need no blast radius: the object is unreadable or invalid, or the request cannot be
+//! judged right now.
 
 use super::{Court, Verdict, explain};
 use crate::fault::{Experiment, Unreadable};
@@ -7,8 +7,12 @@ use crate::object::Object;
 use crate::policy::{self, Enforcement, PolicyError, PolicySet, Reason, Violation};
 use crate::request::Request;
 
+/// Value of [`Unreadable::found`] for an absent field.
+const MISSING: &str = "missing";
+
 impl Court<'_> {
-    /// What makes an experiment unacceptable beside what it would do, by the strictest policy.
+    /// Returns the problems that make an experiment unacceptable regardless of its effect,
+    /// attributed to the strictest policy.
     pub(super) fn refusals(self, experiment: &Experiment) -> Vec<Violation> {
         let Some(policy) = strictest(self.policies) else {
             return Vec::new();
@@ -19,7 +23,8 @@ impl Court<'_> {
             .collect()
     }
 
-    /// Refuses what cannot be bounded, by the strictest of the policies.
+    /// Denies a request whose effect cannot be bounded, with the enforcement of the strictest
+    /// policy.
     pub(super) fn refuse(self, reason: Reason, problem: &Unreadable) -> Verdict {
         let mut violations = broken(self.policies);
         let Some(policy) = strictest(self.policies) else {
@@ -31,15 +36,15 @@ impl Court<'_> {
             return verdict;
         };
         let mut violation = refusal(reason, problem, policy);
-        if reason == Reason::Unreadable {
-            violation.message += " is over every limit, because nothing bounds it";
+        if reason == Reason::Unreadable && problem.found != MISSING {
+            violation.message += ", so the blast radius is unknown";
         }
         violations.push(violation);
         Verdict::of(self.request, violations)
     }
 }
 
-/// Denies a request for a reason that lies outside of it, as the strictest of the policies counts it.
+/// Denies a request for a cause outside the request, with the enforcement of the strictest policy.
 #[must_use]
 pub fn refuse(policies: &PolicySet, request: &Request, reason: Reason, why: &str) -> Verdict {
     let mut violations = broken(policies);
@@ -53,32 +58,32 @@ pub fn refuse(policies: &PolicySet, request: &Request, reason: Reason, why: &str
     Verdict::of(request, violations)
 }
 
-/// What is wrong with the policies themselves: what they would forbid is not known.
+/// Returns a violation for each invalid policy, since it is unknown what that policy would forbid.
 pub(super) fn broken(policies: &PolicySet) -> Vec<Violation> {
     let broken = policies.broken().iter().cloned();
     broken.map(uncompiled).collect()
 }
 
-/// What is the matter where the cluster is not known.
+/// Returns the error for an unavailable inventory.
 pub(super) fn unlisted(why: &str) -> Unreadable {
-    Unreadable::new("", why, "a cluster that has been listed")
+    Unreadable::new("", why, "the cluster state to be available")
 }
 
-/// A policy or exemption is refused when it does not compile: what it was meant to forbid would
-/// not be known.
+/// Validates a policy or exemption. It is rejected if it does not compile, because its intent would
+/// be unknown.
 pub(super) fn rule(request: &Request, object: &Object) -> Verdict {
     let problems = PolicySet::compile([object]).err().unwrap_or_default();
     compiled(request, problems)
 }
 
-/// The verdict on what others will be held against, which cannot be used as it is written where there
-/// are errors.
+/// Returns the verdict on a configuration object, such as a policy: denied if there are compile
+/// errors.
 #[must_use]
 pub fn compiled(request: &Request, errors: Vec<PolicyError>) -> Verdict {
     Verdict::of(request, errors.into_iter().map(uncompiled).collect())
 }
 
-/// Denies a request whatever the policies say, also where there are none.
+/// Denies a request regardless of the policies, even if there are none.
 #[must_use]
 pub fn forbid(request: &Request, reason: Reason, field: &str, why: &str) -> Verdict {
     let object = request.target.clone();
@@ -92,13 +97,13 @@ pub fn forbid(request: &Request, reason: Reason, field: &str, why: &str) -> Verd
     Verdict::of(request, vec![violation])
 }
 
-/// A policy or exemption that cannot be used as it is written.
+/// Converts a compile error of a policy or exemption into a violation.
 fn uncompiled(error: PolicyError) -> Violation {
     Violation {
         reason: Reason::PolicyInvalid,
         own_reason: None,
         policy: error.object.name,
-        limit: "compilation".to_owned(),
+        limit: policy::COMPILATION.to_owned(),
         enforcement: Enforcement::Deny,
         message: error.problem.to_string(),
         field: error.problem.field,
@@ -110,7 +115,8 @@ fn uncompiled(error: PolicyError) -> Violation {
     }
 }
 
-/// The name of the strictest policy, and how it counts. One that nobody has seen yet has no name, and may deny.
+/// Returns the name and enforcement of the strictest policy. An outdated set may be missing a
+/// policy, which counts as an unnamed one with `Deny`.
 fn strictest(policies: &PolicySet) -> Option<(&str, Enforcement)> {
     let unseen = policies.is_outdated().then_some(("", Enforcement::Deny));
     let known = policies.policies().iter();
@@ -119,7 +125,7 @@ fn strictest(policies: &PolicySet) -> Option<(&str, Enforcement)> {
     all.max_by_key(|(_, enforcement)| *enforcement)
 }
 
-/// What no policy would accept.
+/// Builds a violation that applies under every policy.
 fn refusal(
     reason: Reason,
     problem: &Unreadable,
@@ -133,11 +139,24 @@ fn refusal(
         measured: problem.found.clone(),
         permitted: problem.expected.clone(),
         field: problem.field.clone(),
-        message: problem.found.clone(),
+        message: message(reason, problem),
         remedy: format!("expected {}", problem.expected),
         enforcement,
         group: None,
         exempted_by: None,
+    }
+}
+
+/// Describes a problem as a sentence. Only `Unreadable` problems need the field, because their `found` may be a bare
+/// value.
+fn message(reason: Reason, problem: &Unreadable) -> String {
+    let Unreadable { field, found, .. } = problem;
+    if reason != Reason::Unreadable || field.is_empty() {
+        found.clone()
+    } else if found == MISSING {
+        format!("{field} is required")
+    } else {
+        format!("{field} is invalid or unsupported ({found})")
     }
 }
 
@@ -154,7 +173,7 @@ mod tests {
         let job = Object::new(json!({"apiVersion": "batch/v1", "kind": "Job"})).unwrap();
         let request = Request::create(job, User::named("jane"));
         let none = PolicySet::default();
-        let refused = refuse(&none, &request, Reason::InventoryUnavailable, "no answer");
+        let refused = refuse(&none, &request, Reason::InventoryUnavailable, "no response");
         assert_eq!(refused.decision, Decision::Allow);
         let forbidden = forbid(&request, Reason::NotOfItsRun, "metadata", "it is late");
         assert_eq!(forbidden.decision, Decision::Deny);

@@ -1,4 +1,4 @@
-//! What stands in a cluster already, judged as if it were created now: what other policies say to it.
+//! Judges existing objects as if they were created now, for example under different policies.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,8 @@ use crate::object::Object;
 use crate::policy::{self, Case, PolicySet, Violation};
 use crate::request::{Operation, Request};
 
-/// The verdict on the creation of what may be there already. It is not counted beside itself.
+/// Judges the creation of an object that may already exist. The existing copy is not counted as a
+/// concurrent experiment.
 #[must_use]
 pub fn judge_again(
     inventory: &Inventory,
@@ -31,7 +32,8 @@ pub fn judge_again(
     )
 }
 
-/// The policies that had a say in a verdict, by name; none where nothing was measured.
+/// Returns the names of the policies that applied to a verdict. The set is empty if no blast radius
+/// was computed.
 #[must_use]
 pub fn asked(
     (verdict, request): (&Verdict, &Request),
@@ -52,7 +54,8 @@ pub fn asked(
     names.map(str::to_owned).collect()
 }
 
-/// What policies say to an experiment that no chaos object describes, and the names of those that have a say.
+/// Evaluates an experiment that has no chaos object. Returns the violations and the names of the
+/// policies that applied.
 #[must_use]
 pub fn weigh(
     (experiment, request): (&Experiment, &Request),
@@ -72,7 +75,8 @@ pub fn weigh(
     (policy::evaluate(policies, &case), asked)
 }
 
-/// The object as its author applied it. What its tool has written into it since would be taken for forged.
+/// Returns the object without its status, as its author applied it. The status that the chaos tool
+/// has written since would be treated as forged.
 #[must_use]
 pub fn as_written(object: Object) -> Object {
     let mut value = object.value().clone();
@@ -85,8 +89,8 @@ pub fn as_written(object: Object) -> Object {
     bare.unwrap_or(object)
 }
 
-/// Those that another of them makes, such as the runs of a schedule, and the rest: that one is judged in their
-/// place.
+/// Splits objects into those whose controlling owner is also in the list, such as the runs of a
+/// schedule, and the rest. The owner is judged instead of its children.
 #[must_use]
 pub fn made_and_others<T>(objects: Vec<T>, of: impl Fn(&T) -> &Object) -> (Vec<T>, Vec<T>) {
     let name = |object: &Object| {

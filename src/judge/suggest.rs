@@ -1,5 +1,5 @@
-//! What would be allowed instead. A suggestion is tried before it is made: the changed object is
-//! read, measured and evaluated like any other.
+//! Suggests changes that would get a denied request allowed. Each suggestion is verified first: the
+//! changed object is parsed, measured and evaluated like any other.
 
 use std::time::Duration;
 
@@ -13,12 +13,12 @@ use crate::object::Object;
 use crate::policy::{Enforcement, Reason, Violation};
 use crate::request::Request;
 
-/// One field and the value it should have.
+/// A new value for one field.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Change {
-    /// The field's path.
+    /// Path of the field.
     pub field: String,
-    /// The value that was tried.
+    /// The verified value.
     pub value: Value,
 }
 
@@ -31,14 +31,14 @@ impl Change {
     }
 }
 
-/// Changes that together would be allowed.
+/// A set of changes with which the request would be allowed.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Suggestion {
-    /// The changes.
+    /// The changes, which must be applied together.
     pub changes: Vec<Change>,
 }
 
-/// Violations that fewer victims may cure.
+/// Reasons that targeting fewer pods may resolve.
 const COUNTED: &[Reason] = &[
     Reason::StandbysTooFew,
     Reason::QuorumLost,
@@ -48,7 +48,7 @@ const COUNTED: &[Reason] = &[
     Reason::MaxPodsExceeded,
 ];
 
-/// Violations that a shorter experiment may cure.
+/// Reasons that a shorter duration may resolve.
 const TIMED: &[Reason] = &[
     Reason::DurationExceeded,
     Reason::DurationMissing,
@@ -57,13 +57,15 @@ const TIMED: &[Reason] = &[
     Reason::Blackout,
 ];
 
-/// Up to how many targets are lessened one by one before all are together.
+/// Maximum number of targets for which each is first reduced on its own, before all are reduced
+/// together.
 const APART: usize = 3;
 
-/// The longest duration that is suggested to end before a window closes, in minutes.
+/// Maximum duration to suggest so that an experiment ends before a window closes, in minutes.
 const LONGEST: u64 = 24 * 60;
 
-/// The mildest change of numbers with which the object would not be denied, if there is one.
+/// Returns the smallest change of counts and durations with which the object would not be denied,
+/// if there is one.
 pub(super) fn suggest(
     court: Court<'_>,
     experiment: &Experiment,
@@ -91,7 +93,7 @@ fn counts(violation: &Violation) -> bool {
     violation.enforcement == Enforcement::Deny && violation.exempted_by.is_none()
 }
 
-/// The object that is changed, and the court that hears each change.
+/// An object and the context in which changes to it are evaluated.
 #[derive(Clone, Copy)]
 struct Trial<'a> {
     court: Court<'a>,
@@ -99,11 +101,12 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// What counts against the object with these changes; `None` where it cannot be read so.
+    /// Returns the denying violations of the object with these changes, or `None` if the changed
+    /// object cannot be parsed.
     fn against(self, changes: &[Change]) -> Option<Vec<Violation>> {
         let changed = apply(self.object, changes)?;
         let experiment = reading::read(self.court, &changed).ok()??;
-        // Rules look at the object itself.
+        // CEL rules read the object from the request.
         let request = Request {
             object: Some(changed),
             ..self.court.request.clone()
@@ -124,7 +127,7 @@ impl Trial<'_> {
                 .is_some_and(|against| against.is_empty())
     }
 
-    /// Durations short enough for every bound on them.
+    /// Returns changes that shorten durations enough to satisfy every time limit.
     fn shorter(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
         let bounds = denied.iter().filter(|it| TIMED.contains(&it.reason));
         let bound = bounds
@@ -139,7 +142,7 @@ impl Trial<'_> {
         if let Some(changes) = within.filter(|changes| !timed(changes)) {
             return Some(changes);
         }
-        // A window that closes is no bound on the duration: how long is left is found by trying.
+        // A closing window does not report a maximum duration, so search for the time that is left.
         let most = bound.map_or(LONGEST, |bound| bound.as_secs() / 60);
         let best = largest_below(most.saturating_add(1), |count| {
             let changes = shortened(experiment, minutes(count));
@@ -148,7 +151,7 @@ impl Trial<'_> {
         best.filter(|changes| !changes.is_empty())
     }
 
-    /// The most victims that are allowed, fewer than now.
+    /// Suggests the largest allowed number of pods below the current one.
     fn fewer(self, experiment: &Experiment, changes: &[Change]) -> Option<Suggestion> {
         let targets = self.targets(experiment);
         let apart = if targets.len() <= APART {
@@ -168,7 +171,7 @@ impl Trial<'_> {
         })
     }
 
-    /// The targets of the experiment that draw pods, each once.
+    /// Returns the distinct targets of the experiment that have yet to draw their pods.
     fn targets(self, experiment: &Experiment) -> Vec<Draws<'_>> {
         let mut found: Vec<Draws> = Vec::new();
         let all = experiment.faults.iter().flat_map(targets);
@@ -193,8 +196,8 @@ fn targets(fault: &Fault) -> Vec<&Target> {
     }
 }
 
-/// What is found with the largest count from 1 to below `refused` that finds something. A smaller
-/// count never does more harm, so the boundary is found by halving.
+/// Returns the result of `attempt` for the largest count in `1..denied` for which it succeeds. A
+/// smaller count never does more harm, so a binary search works.
 fn largest_below<T>(mut refused: u64, attempt: impl Fn(u64) -> Option<T>) -> Option<T> {
     let (mut allowed, mut best) = (0, None);
     while refused > allowed + 1 {
@@ -207,7 +210,8 @@ fn largest_below<T>(mut refused: u64, attempt: impl Fn(u64) -> Option<T>) -> Opt
     best
 }
 
-/// The bound as the duration of each fault that lasts longer and has a field for it.
+/// Returns changes that set the duration to `bound` for each fault that lasts longer and has a
+/// duration field.
 fn shortened(experiment: &Experiment, bound: Duration) -> Vec<Change> {
     let mut changes: Vec<Change> = Vec::new();
     for fault in &experiment.faults {
@@ -224,7 +228,7 @@ fn shortened(experiment: &Experiment, bound: Duration) -> Vec<Change> {
     changes
 }
 
-/// A target and the list it draws from.
+/// A target and the size of the list that it draws from.
 struct Draws<'a> {
     target: &'a Target,
     listed: usize,
@@ -245,8 +249,8 @@ impl<'a> Draws<'a> {
         u64::try_from(self.target.mode.most_draws(self.listed)).unwrap_or(u64::MAX)
     }
 
-    /// The fields that make the target draw no more than `count` pods: in the author's own mode
-    /// where that can say it.
+    /// Returns the changes that make the target draw at most `count` pods, keeping the current mode
+    /// if it can express that.
     fn at_most(&self, count: u64) -> Vec<Change> {
         if self.most() <= count {
             return Vec::new();
@@ -262,7 +266,7 @@ impl<'a> Draws<'a> {
     }
 }
 
-/// The object with the changes made; `None` where a field's parent does not exist.
+/// Returns the object with the changes applied, or `None` if the parent of a field does not exist.
 #[must_use]
 pub fn apply(object: &Object, changes: &[Change]) -> Option<Object> {
     let mut value = object.value().clone();

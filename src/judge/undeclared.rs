@@ -1,4 +1,5 @@
-//! Objects that do not declare themselves as chaos: they are denied only on evidence. Suspicion is an audit finding.
+//! Handles objects that are not declared as chaos. They are denied only on evidence; suspicion is
+//! an audit finding.
 
 use super::{Court, Verdict};
 use crate::blast;
@@ -25,7 +26,7 @@ pub(super) fn is_member(pod: PodId, inventory: &Inventory) -> bool {
 }
 
 impl Court<'_> {
-    /// Adds the findings on the worst case of an object to the verdict on its evidence.
+    /// Adds the findings for the worst case of an object to the verdict that was based on evidence.
     pub(super) fn add_suspicion(self, verdict: &mut Verdict, object: &Object) {
         let read = |it: &Object| fault::read_suspicion(it, self.inventory.surroundings());
         let Some(experiment) = read(object) else {

@@ -1,4 +1,4 @@
-//! The answer to a request.
+//! The result of judging a request.
 
 use std::fmt;
 
@@ -9,19 +9,19 @@ use crate::object::ObjectRef;
 use crate::policy::{Enforcement, Violation};
 use crate::request::Request;
 
-/// Whether a request may go ahead. The larger one wins.
+/// Whether a request is admitted. Variants are ordered by severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Decision {
-    /// It may.
+    /// The request is allowed.
     Allow,
-    /// It may, with a warning.
+    /// The request is allowed with a warning.
     Warn,
-    /// It may not.
+    /// The request is denied.
     Deny,
 }
 
 impl Decision {
-    /// The name used in reports.
+    /// Returns the name used in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -32,12 +32,12 @@ impl Decision {
     }
 }
 
-/// One thing that could happen, to one database or workload where it is to any.
+/// One line of the worst-case summary, usually about one database or workload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Prospect {
-    /// A sentence.
+    /// Description of the impact.
     pub sentence: String,
-    /// The pods of one worst draw, as a list in words; empty where there are none.
+    /// Comma-separated pod names of one worst-case draw. Empty if there are none.
     pub witness: String,
 }
 
@@ -60,38 +60,38 @@ impl From<&str> for Prospect {
     }
 }
 
-/// What was read and measured on the way to a verdict.
+/// The parsed experiment and the blast radius that a verdict is based on.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Assessment {
-    /// What the chaos object would do.
+    /// The faults that the chaos object would inject.
     pub experiment: Experiment,
-    /// The worst of it.
+    /// The worst case of the experiment.
     pub blast: BlastRadius,
 }
 
-/// The answer to a request.
+/// The result of judging a request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Verdict {
-    /// Whether it may go ahead.
+    /// Whether the request is admitted.
     pub decision: Decision,
-    /// The object it is about.
+    /// The object that was judged.
     pub subject: ObjectRef,
-    /// What could happen, a line each.
+    /// Summary of the worst case, one line per impact.
     pub headline: Vec<Prospect>,
-    /// Everything that is not kept, those lifted by an exemption included.
+    /// All violations, including those that an exemption lifts.
     pub violations: Vec<Violation>,
-    /// What the author should know, a sentence each.
+    /// Warnings for the user, one sentence each.
     pub warnings: Vec<String>,
-    /// A change with which the request would be allowed; it was tried.
+    /// A verified change with which the request would be allowed.
     pub suggestion: Option<Suggestion>,
-    /// What was read and measured, where there was anything to measure.
+    /// The experiment and its blast radius, if there was anything to measure.
     pub assessment: Option<Box<Assessment>>,
-    /// Why the request was not judged, where it was not.
+    /// The reason that the request was passed without being judged, if it was.
     pub passed: Option<&'static str>,
 }
 
 impl Verdict {
-    /// The verdict on a request that is not judged.
+    /// Returns the verdict for a request that is passed without being judged.
     #[must_use]
     pub fn passed(request: &Request, why: &'static str) -> Self {
         Self {
@@ -100,7 +100,7 @@ impl Verdict {
         }
     }
 
-    /// The verdict that follows from these violations.
+    /// Returns the verdict that results from these violations.
     #[must_use]
     pub fn of(request: &Request, violations: Vec<Violation>) -> Self {
         Self {
@@ -115,13 +115,13 @@ impl Verdict {
         }
     }
 
-    /// Puts other violations in the place of those that there are.
+    /// Replaces the violations and recomputes the decision.
     pub fn judged_as(&mut self, violations: Vec<Violation>) {
         self.decision = decide(&violations);
         self.violations = violations;
     }
 
-    /// The violations that count with this enforcement.
+    /// Returns the violations with this enforcement that no exemption lifts.
     pub fn counting(&self, enforcement: Enforcement) -> impl Iterator<Item = &Violation> {
         let counts = move |violation: &&Violation| {
             violation.enforcement == enforcement && violation.exempted_by.is_none()

@@ -1,10 +1,10 @@
-//! Patterns of names: accounts and chaos objects.
+//! Wildcard patterns for the names of users, groups and chaos objects.
 
 pub(super) use crate::request::fits;
 
 use crate::request::User;
 
-/// Whether one of the patterns names the user or a group of theirs.
+/// Returns true if a pattern matches the user or one of the user's groups.
 pub(super) fn listed(patterns: &[String], user: &User) -> bool {
     patterns
         .iter()
@@ -38,7 +38,10 @@ mod tests {
         ] {
             assert!(!fits(pattern, runner), "{pattern}");
         }
-        assert!(!fits("ab*ba", "aba"), "the parts may not overlap");
+        assert!(
+            !fits("ab*ba", "aba"),
+            "the prefix and the suffix must not overlap"
+        );
     }
 
     #[test]

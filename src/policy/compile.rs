@@ -1,4 +1,4 @@
-//! From the objects a user writes to policies and exemptions that can be held against a case.
+//! Compiles BlastRadiusPolicy and Exemption objects for evaluation.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
@@ -19,38 +19,38 @@ use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::request::Request;
 use crate::selector_text::{valid_key, valid_value};
 
-/// A policy or exemption that cannot be used as it is written.
+/// A validation error in a policy or exemption.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{object}: {problem}")]
 pub struct PolicyError {
-    /// The policy or exemption.
+    /// The invalid policy or exemption.
     pub object: ObjectRef,
-    /// The field, what stands there, and what would be accepted.
+    /// The invalid field, its value and the accepted values.
     pub problem: Unreadable,
 }
 
-/// A policy, compiled.
+/// A compiled BlastRadiusPolicy.
 #[derive(Debug, Clone)]
 pub struct Policy {
-    /// Its name.
+    /// Name of the policy.
     pub name: String,
-    /// How its violations count.
+    /// Action to take on a violation.
     pub enforcement: Enforcement,
     /// Enforcement of `SuspectedChaos`.
     pub(super) suspected_chaos: Enforcement,
-    /// Whose pods.
+    /// Selects the workloads and databases that the policy protects.
     pub protects: Protected,
-    /// What is permitted.
+    /// The limits from the spec.
     pub(super) limits: Limits,
-    /// Those of the built-in limits that it sets.
+    /// The built-in limits that the policy sets.
     pub(super) held: Vec<&'static Limit>,
-    /// When.
+    /// Allowed hours and blackouts.
     pub(super) windows: Option<PolicyWindows>,
-    /// What else must hold.
+    /// CEL rules and match conditions.
     pub(super) rules: Arc<Rules>,
 }
 
-/// Policies and exemptions, compiled.
+/// A set of compiled policies and exemptions.
 #[derive(Debug, Clone, Default)]
 pub struct PolicySet {
     // Shared, because `with_recognition` copies the set for a request.
@@ -64,11 +64,12 @@ pub struct PolicySet {
 }
 
 impl PolicySet {
-    /// The policies and exemptions among `objects`; whatever else is there is left aside.
+    /// Compiles the policies and exemptions in `objects` and ignores all other objects.
     ///
     /// # Errors
-    /// All that is wrong with them. There is no set of the rest: what a broken policy would have
-    /// forbidden is not known.
+    ///
+    /// Returns all validation errors. There is no partial result, because it is unknown what an
+    /// invalid policy would have forbidden.
     pub fn compile<'a>(
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> Result<Self, Vec<PolicyError>> {
@@ -80,17 +81,17 @@ impl PolicySet {
         }
     }
 
-    /// The policies and exemptions among `objects` as a cluster has them: one that is broken is there
-    /// already, and nobody can be refused for writing it. Nothing is permitted while a policy is
-    /// broken; a broken exemption lifts nothing.
+    /// Compiles the policies and exemptions that already exist in a cluster, where an invalid one
+    /// can no longer be rejected. All chaos is denied while a policy is invalid. An invalid
+    /// exemption lifts nothing.
     pub fn in_force<'a>(objects: impl IntoIterator<Item = &'a Object>) -> Self {
         let (set, mut broken) = Self::sort(&mut objects.into_iter());
         broken.retain(|error| error.object.kind == POLICY);
         Self { broken, ..set }
     }
 
-    /// The policies of a cluster that does not tell them; a phrase says why. Nothing is permitted by
-    /// them.
+    /// Returns the set for a cluster whose policies cannot be listed, for the given cause. It
+    /// denies all chaos.
     #[must_use]
     pub fn unknown(why: &str) -> Self {
         let object = ObjectRef {
@@ -99,15 +100,15 @@ impl PolicySet {
             kind: POLICY.to_owned(),
             ..ObjectRef::default()
         };
-        let problem = Unreadable::new("", why, "policies that have been listed");
+        let problem = Unreadable::new("", why, "the policies to be listable");
         Self {
             broken: vec![PolicyError { object, problem }],
             ..Self::default()
         }
     }
 
-    /// What compiles, and what is wrong with the rest. It is much code, and so in the program once, not once for each way
-    /// to hold objects.
+    /// Returns the objects that compile and the errors of the rest. Takes a `dyn Iterator` so that
+    /// this large function is not monomorphized for each caller.
     fn sort(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<PolicyError>) {
         let mut set = Self::default();
         let mut errors = Vec::new();
@@ -134,8 +135,8 @@ impl PolicySet {
 
     fn add(&mut self, policy: Policy) -> Result<(), Vec<Unreadable>> {
         if self.policies.iter().any(|other| other.name == policy.name) {
-            let found = format!("{:?}, a second time", policy.name);
-            let problem = Unreadable::new("metadata.name", found, "a name of its own");
+            let found = format!("duplicate name {:?}", policy.name);
+            let problem = Unreadable::new("metadata.name", found, "a unique name");
             return Err(vec![problem]);
         }
         Arc::make_mut(&mut self.policies).push(policy);
@@ -148,13 +149,13 @@ impl PolicySet {
         Ok(())
     }
 
-    /// The policies, by name.
+    /// Returns the policies, sorted by name.
     #[must_use]
     pub fn policies(&self) -> &[Policy] {
         &self.policies
     }
 
-    /// Asks also the limits that no policy sets.
+    /// Makes every policy check all limits, including those that it does not set.
     #[cfg(test)]
     pub(super) fn ask_every_limit(&mut self) {
         for policy in Arc::make_mut(&mut self.policies) {
@@ -162,19 +163,20 @@ impl PolicySet {
         }
     }
 
-    /// The exemptions, by name.
+    /// Returns the exemptions, sorted by name.
     #[must_use]
     pub fn exemptions(&self) -> &[Exemption] {
         &self.exemptions
     }
 
-    /// The same policies, where these accounts are known.
+    /// Returns the set with these configured accounts.
     #[must_use]
     pub fn with_accounts(self, accounts: Accounts) -> Self {
         Self { accounts, ..self }
     }
 
-    /// Returns these policies for one request, with what authorization says about its sender.
+    /// Returns a copy of the set for one request, with the result of recognizing its sender by RBAC
+    /// permissions.
     #[must_use]
     pub fn with_recognition(&self, recognition: Recognition) -> Self {
         Self {
@@ -190,8 +192,8 @@ impl PolicySet {
         }
     }
 
-    /// The same policies where nobody has seen for too long which there are: another one may have come, and deny what
-    /// these permit.
+    /// Returns a copy that is marked as stale. A policy may have been created since, and may deny
+    /// what these allow.
     #[must_use]
     pub fn outdated(&self) -> Self {
         Self {
@@ -200,47 +202,49 @@ impl PolicySet {
         }
     }
 
-    /// Whether there may be others by now.
+    /// Returns true if the set is stale and may be missing policies.
     #[must_use]
     pub fn is_outdated(&self) -> bool {
         self.outdated
     }
 
-    /// The accounts that are known.
+    /// Returns the configured accounts.
     #[must_use]
     pub fn accounts(&self) -> &Accounts {
         &self.accounts
     }
 
-    /// Whether the chaos tool asks that the object is of. Anybody may write down to which workflow something belongs, and
-    /// so may pods that people run as the account of another tool; its own tool writes the truth.
+    /// Returns true if the request comes from the controller of the chaos tool that the object
+    /// belongs to. Only that controller is trusted to say which workflow an object is part of: any
+    /// user can claim it, as can user-created pods that run as another tool's ServiceAccount.
     #[must_use]
     pub fn is_by_tool(&self, request: &Request) -> bool {
         let group = &request.target.group;
         self.trust().is_controller(&request.user, group)
     }
 
-    /// A number of all that the policies and exemptions say, in whichever order they are listed: another one once any of
-    /// it was changed, and it may be another one to another version of this program.
+    /// Returns an order-independent hash of all policies and exemptions. It changes when any of
+    /// them changes, and is not stable across versions of firebreak.
     #[must_use]
     pub fn edition(&self) -> u64 {
         self.edition
     }
 
-    /// What is wrong with policies that are in force. While there is any, nothing is permitted.
+    /// Returns the errors of invalid policies in the cluster. All chaos is denied while there are
+    /// any.
     #[must_use]
     pub fn broken(&self) -> &[PolicyError] {
         &self.broken
     }
 
-    /// Whether there is no policy, so that nothing is limited.
+    /// Returns true if there are no policies, so nothing is limited.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.policies.is_empty() && self.broken.is_empty()
     }
 }
 
-/// A number of what an object is called and says; what is noted down in its status is no part of that.
+/// Hashes the kind, name and spec of an object. The status is not included.
 fn digest(object: &Object) -> u64 {
     let ObjectRef { kind, name, .. } = object.reference();
     let spec = object.value().get("spec");
@@ -265,7 +269,7 @@ fn policy(object: &Object) -> Result<Policy, Vec<Unreadable>> {
     }
 }
 
-/// The policy without its rules.
+/// Compiles a policy without its CEL rules.
 fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unreadable> {
     let field = object.spec();
     bounds(&field.get("limits"), &spec.limits)?;
@@ -288,10 +292,11 @@ fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unrea
     })
 }
 
-/// The `spec` of an object of ours. Unknown fields are errors.
+/// Deserializes the `spec` of a firebreak resource. Unknown fields are errors.
 ///
 /// # Errors
-/// What is wrong with it: the field, what stands there, and what would be accepted.
+///
+/// Returns the invalid field, its value and the accepted values.
 pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
     const KNOWN: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
     let root = object.root();
@@ -304,7 +309,9 @@ pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
     }
     for (key, field) in root.entries()? {
         if !KNOWN.contains(&key) {
-            return Err(field.unreadable("no such field; all that is meant belongs under spec"));
+            return Err(
+                field.unreadable("no such field at the top level; settings belong under spec")
+            );
         }
     }
     let spec = object.spec();
@@ -312,7 +319,7 @@ pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
     serde_path_to_error::deserialize(value).map_err(|error| explain(&error))
 }
 
-/// Splits what serde says into the field, what was found and what would be accepted.
+/// Splits a serde error into the field, the value found and the accepted values.
 fn explain(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable {
     let field = match error.path().to_string().as_str() {
         "." => "spec".to_owned(),
@@ -321,11 +328,11 @@ fn explain(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable 
     let text = error.inner().to_string();
     let (found, accepted) = text
         .split_once(", expected ")
-        .unwrap_or((&text, "it to be there"));
+        .unwrap_or((&text, "it to be set"));
     Unreadable::new(field, found, accepted)
 }
 
-/// What the type does not say about a limit.
+/// Validates the constraints on limits that their types do not express.
 fn bounds(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
     let refuse = |wrong: bool, path: &[&str], accepted: &str| {
         let at = path.iter().fold(field.clone(), |field, key| field.get(key));
@@ -360,17 +367,17 @@ fn bounds(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
     refuse(
         actions.is_some_and(|actions| actions.allow.is_some() == actions.deny.is_some()),
         &["actions"],
-        "either allow or deny",
+        "exactly one of allow and deny",
     )?;
     refuse(
         opt_in.is_some_and(|opt_in| !valid_key(&opt_in.label)),
         &["optIn", "label"],
-        "the key of a label",
+        "a valid label key",
     )?;
     refuse(
         opt_in.is_some_and(|opt_in| !valid_value(&opt_in.value)),
         &["optIn", "value"],
-        "the value of a label",
+        "a valid label value",
     )
 }
 

@@ -1,4 +1,5 @@
-//! What one policy sees of a case: the groups it protects and the faults that reach them.
+//! The part of a case that concerns one policy: the groups it protects and the faults that reach
+//! them.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -13,26 +14,29 @@ use crate::inventory::{
 };
 use crate::object::ObjectRef;
 
-/// A case, and what is worked out of it once for all policies.
+/// A case and the data derived from it once for all policies.
 pub(super) struct Common<'a> {
     case: &'a Case<'a>,
-    /// The databases and workloads that can be reached, by id.
+    /// The reachable databases and workloads, sorted by ID.
     victims: Vec<Victim<'a>>,
-    /// Whether more may be reached than is now: a fault waits for pods, or what it reaches cannot be resolved.
+    /// Whether more may be reached later: a fault is waiting for pods, or its target cannot be
+    /// resolved.
     open: bool,
-    /// For each fault how many entries its list may have: asked for once a violation, told once.
+    /// Maximum size of each fault's selection list. Every violation needs it, so it is computed
+    /// once, on first use.
     lists: Vec<OnceCell<usize>>,
-    /// The workflow of which the experiment is a step, or a run of a schedule that is one.
+    /// Name of the workflow that the experiment is a step of, either directly or as a run of a
+    /// Schedule step.
     workflow: Option<String>,
-    /// The schedule or workflow that the object of the request is made of.
+    /// The schedule or workflow that created the requested object.
     pub(super) maker: Option<ObjectRef>,
 }
 
-/// A database or workload that can be reached.
+/// A reachable database or workload.
 struct Victim<'a> {
     reached: Reached<'a>,
     namespace: Option<&'a Namespace>,
-    /// Its pods that can be hit.
+    /// The pods of the group that can be hit.
     hit: Vec<PodId>,
 }
 
@@ -86,8 +90,8 @@ impl<'a> Common<'a> {
     }
 }
 
-/// The schedule or workflow that the object of a request is made of. Whoever makes such objects writes the truth, and
-/// files say nothing of who writes them.
+/// Returns the schedule or workflow that created the requested object. The claim is trusted only if
+/// it comes from the control plane or the tool's controller, or from a file, which has no user.
 fn maker(case: &Case<'_>, policies: &PolicySet) -> Option<ObjectRef> {
     let user = &case.request.user;
     let by_cluster = fault::is_system_account(user) || user.name.is_empty();
@@ -97,25 +101,27 @@ fn maker(case: &Case<'_>, policies: &PolicySet) -> Option<ObjectRef> {
 }
 
 impl Common<'_> {
-    /// The pods of a group that can be hit.
+    /// Returns the pods of a group that can be hit.
     fn hit(&self, group: GroupId) -> &[PodId] {
         let found = self.victims.binary_search_by_key(&group, Victim::id).ok();
         found.map_or(&[], |at| &self.victims[at].hit)
     }
 }
 
-/// What one policy sees of a case.
+/// The part of a case that concerns one policy.
 pub(super) struct LimitContext<'a> {
     pub(super) policy: &'a Policy,
     pub(super) case: &'a Case<'a>,
     common: &'a Common<'a>,
-    /// The databases and workloads that the policy protects and the experiment can reach, by id.
+    /// The databases and workloads that the policy protects and the experiment can reach, sorted by
+    /// ID.
     pub(super) reached: Vec<Reached<'a>>,
-    /// The faults that the policy has a say in.
+    /// The faults that the policy applies to.
     pub(super) faults: Vec<Seen<'a>>,
-    /// The groups that the policy protects and a fault could match later.
+    /// Protected groups that a fault could match later, each with the index of the fault.
     pub(super) addressable: Vec<(usize, GroupId)>,
-    /// The same of workloads without pods.
+    /// Protected workloads without pods that a fault could match later, each with the index of the
+    /// fault.
     pub(super) empty: Vec<(usize, &'a EmptyWorkload)>,
 }
 
@@ -126,7 +132,7 @@ pub(super) struct Reached<'a> {
     pub(super) group: &'a Group,
 }
 
-/// A fault that the policy has a say in.
+/// A fault that the policy applies to.
 #[derive(Clone, Copy)]
 pub(super) struct Seen<'a> {
     pub(super) index: usize,
@@ -163,8 +169,8 @@ impl<'a> LimitContext<'a> {
         context
     }
 
-    /// Faults that reach what the policy protects, or might: an aim that cannot be resolved, and
-    /// one that matches nothing yet and that nothing ends.
+    /// Returns the faults that reach, or might reach, something the policy protects. That includes
+    /// faults with an unresolvable target, and faults that match nothing yet and never end.
     fn seen(&self) -> Vec<Seen<'a>> {
         let reaches = |index: &usize| {
             self.reached
@@ -193,7 +199,8 @@ impl<'a> LimitContext<'a> {
             .collect()
     }
 
-    /// Whether a fault can hit a pod of a protected group, be it one of the members or not.
+    /// Returns true if a fault can hit any pod of a protected group, whether or not the pod is a
+    /// member.
     fn touches(&self, fault: usize) -> bool {
         let candidates = self.reach(fault).map(|reach| reach.candidates.iter());
         let mut groups = candidates
@@ -208,7 +215,7 @@ impl<'a> LimitContext<'a> {
         matches!(seen.fault.aim, Aim::Unknown(_)) || unknown.any(|it| it.fault == Some(seen.index))
     }
 
-    /// Whether the policy has a say in the case at all.
+    /// Returns true if the policy applies to the case.
     pub(super) fn is_asked(&self) -> bool {
         !self.reached.is_empty() || !self.faults.is_empty() || !self.case.blast.unknown.is_empty()
     }
@@ -217,12 +224,12 @@ impl<'a> LimitContext<'a> {
         self.case.inventory
     }
 
-    /// What a fault reaches.
+    /// Returns what a fault can reach.
     pub(super) fn reach(&self, fault: usize) -> Option<&'a FaultReach> {
         self.case.blast.faults.get(fault)
     }
 
-    /// How many entries the list of a fault's target may have when it is drawn from.
+    /// Returns the maximum size of the list that a fault's target draws from.
     pub(super) fn listed(&self, fault: usize, target: &Target) -> usize {
         let later = || {
             let later = self.inventory().select(&target.selection, View::Later);
@@ -233,18 +240,18 @@ impl<'a> LimitContext<'a> {
         told.map_or_else(later, |cell| *cell.get_or_init(later))
     }
 
-    /// The pods of a group that can be hit.
+    /// Returns the pods of a group that can be hit.
     pub(super) fn hit(&self, group: GroupId) -> &[PodId] {
         self.common.hit(group)
     }
 
-    /// Whether the policy protects this group, and the experiment can reach it.
+    /// Returns true if the policy protects this group and the experiment can reach it.
     pub(super) fn has(&self, group: GroupId) -> bool {
         let place = |reached: &Reached<'_>| reached.impact.group;
         self.reached.binary_search_by_key(&group, place).is_ok()
     }
 
-    /// Budgets of pods that the policy protects.
+    /// Returns the PodDisruptionBudgets that cover pods the policy protects.
     pub(super) fn budgets(&self) -> impl Iterator<Item = (&'a BudgetImpact, &'a Budget)> + '_ {
         let budgets = self.case.blast.budgets.iter();
         let known = budgets.filter_map(|impact| {
@@ -260,7 +267,7 @@ impl<'a> LimitContext<'a> {
         })
     }
 
-    /// Other live experiments that reach this group.
+    /// Returns the other live experiments that reach this group.
     pub(super) fn concurrent(&self, group: GroupId) -> impl Iterator<Item = &'a Active> + '_ {
         let concurrent = self.case.blast.concurrent.iter();
         concurrent
@@ -268,14 +275,16 @@ impl<'a> LimitContext<'a> {
             .filter_map(|other| self.inventory().active().get(other.active))
     }
 
-    /// What is advised where this would be too much only beside another live experiment, if there is one.
+    /// Returns the remedy of waiting for another live experiment on this group to end, if there is
+    /// one.
     pub(super) fn once_another_ends(&self, group: GroupId) -> Option<String> {
         let other = self.concurrent(group).next()?;
         let object = &other.experiment.object;
-        Some(format!("it would be judged again once {object} has ended"))
+        Some(format!("retry after {object} has ended"))
     }
 
-    /// Other live experiments, without other steps of its own workflow, which was admitted as one experiment.
+    /// Returns the other live experiments on this group, except steps of the same workflow, which
+    /// was admitted as one experiment.
     pub(super) fn others(&self, group: GroupId) -> impl Iterator<Item = &'a Active> + '_ {
         let own = self.common.workflow.as_deref();
         let namespace = &self.case.experiment.object.namespace;
@@ -285,12 +294,12 @@ impl<'a> LimitContext<'a> {
         })
     }
 
-    /// The schedule or workflow that the object of the request is made of.
+    /// Returns the schedule or workflow that created the requested object.
     pub(super) fn maker(&self) -> Option<&'a ObjectRef> {
         self.common.maker.as_ref()
     }
 
-    /// A violation of this policy, to be filled in.
+    /// Returns a violation of this policy with empty details, for the caller to fill in.
     pub(super) fn violation(&self, reason: Reason, limit: &str) -> Violation {
         Violation {
             reason,
@@ -309,7 +318,7 @@ impl<'a> LimitContext<'a> {
     }
 }
 
-/// The faults that act, now or later.
+/// Returns the faults that take effect now or later.
 fn acting<'a>(case: &Case<'a>) -> impl Iterator<Item = (usize, &'a FaultReach)> + use<'a> {
     let faults = case.experiment.faults.iter().zip(&case.blast.faults);
     let acting = faults
@@ -334,14 +343,16 @@ fn empty<'a>(case: &Case<'a>, protects: &Protected) -> Vec<(usize, &'a EmptyWork
         .collect()
 }
 
-/// Whether an experiment begins when its schedule says so, and not at once. A workflow of Argo begins at once: it may run
-/// programs beside the schedules that it applies. Of one of Chaos Mesh each step is judged when it begins.
+/// Returns true if an experiment starts on its schedule instead of immediately. An Argo Workflow
+/// starts immediately, because it may run containers in addition to the schedules that it applies.
+/// Each step of a Chaos Mesh Workflow is judged when it starts.
 pub(super) fn begins_later(experiment: &Experiment) -> bool {
     let at_once = experiment.tool == Tool::Argo && experiment.object.kind == "Workflow";
     experiment.schedule.is_some() && !at_once
 }
 
-/// Whether nothing ends the fault while it waits for a victim: an instant has no end to come to.
+/// Returns true if the fault can wait for a matching pod forever. An instantaneous fault has no
+/// duration that would end the wait.
 pub(super) fn is_endless(fault: &Fault) -> bool {
     match fault.lifetime {
         Lifetime::Forever | Lifetime::Instant => true,
@@ -358,7 +369,7 @@ mod tests {
     use crate::blast::Unknown;
     use crate::inventory::Origin;
 
-    /// Two pods that nothing controls, and a fault for each.
+    /// Builds a fixture with two pods that have no owner, and one fault for each.
     fn two_pods() -> Fixture {
         let pod = |name: &str| {
             object(json!({
@@ -384,7 +395,7 @@ mod tests {
         fixture
     }
 
-    /// The faults that a policy has a say in that protects this.
+    /// Returns the indices of the faults that a policy with this `protects` applies to.
     fn seen(fixture: &Fixture, protects: &Value) -> Vec<usize> {
         let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
         let case = fixture.case();

@@ -1,4 +1,4 @@
-//! A named, reasoned and expiring permission to exceed named limits.
+//! Exemptions: time-limited permissions, with a stated reason, to exceed specific limits.
 
 use std::time::Duration;
 
@@ -13,23 +13,23 @@ use crate::fault::{Experiment, Lifetime};
 use crate::object::{Object, ObjectRef, Unreadable};
 use crate::request::User;
 
-/// The longest time for which an exemption may be given.
+/// Maximum validity period of an exemption.
 const LONGEST: Duration = Duration::from_hours(30 * 24);
 
-/// Why nothing is lifted of what strikes again by itself, and what would be.
-const GOES_ON: &str = "this would go on by itself after that; a Schedule or a SanctionedExperiment \
-                       would not, because each of its runs is judged";
+/// Explanation and remedy for an experiment that keeps injecting faults on its own.
+const GOES_ON: &str = "the experiment would keep injecting faults after it expires; use a Schedule or a \
+ SanctionedExperiment, whose runs are judged one by one";
 
-/// The same of what lasts for ever.
-const ENDLESS: &str = "nothing ends this: give it an end, or permit DurationMissing too";
+/// Explanation and remedy for a fault that never ends.
+const ENDLESS: &str = "the fault never ends; set a duration, or also permit DurationMissing";
 
-/// The same of what ends later.
-const OUTLASTS: &str = "this would still last then: give it an earlier end";
+/// Explanation and remedy for a fault that ends after the exemption does.
+const OUTLASTS: &str = "the fault would still be active when it expires; shorten the duration";
 
-/// An exemption, compiled.
+/// A compiled Exemption.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Exemption {
-    /// Its name.
+    /// Name of the exemption.
     pub name: String,
     spec: ExemptionSpec,
 }
@@ -44,14 +44,14 @@ impl Exemption {
         })
     }
 
-    /// Whether it has begun and not ended.
+    /// Returns true if the exemption has started and has not expired.
     #[must_use]
     pub fn is_active(&self, now: Timestamp) -> bool {
         self.spec.from.0 <= now && now < self.spec.until.0
     }
 
-    /// Whether it lifts this violation in this case. It is meant for an object, and for what is made of that: runs and
-    /// steps have other names and kinds than the schedule or workflow that makes them.
+    /// Returns true if the exemption lifts this violation. An exemption for a schedule or workflow
+    /// also covers the runs and steps that it creates, which have other names and kinds.
     #[must_use]
     pub fn lifts(&self, violation: &Violation, case: &Case<'_>, maker: Option<&ObjectRef>) -> bool {
         let permits = |object: &ObjectRef| {
@@ -62,7 +62,8 @@ impl Exemption {
         permits(&case.experiment.object) || made_of(case, maker).any(permits)
     }
 
-    /// Whether it lets somebody in although a window of a policy is closed, which is reported for this reason.
+    /// Returns true if the exemption admits a requester although a window of `policy` is closed
+    /// with `reason`.
     #[must_use]
     pub(super) fn opens(
         &self,
@@ -77,15 +78,16 @@ impl Exemption {
         self.is_about(source, now) && self.is_meant_for(whose.object) && self.accepts(whose.user)
     }
 
-    /// Whether it holds now, for this reason under this policy.
+    /// Returns true if the exemption is active and permits this reason under this policy.
     fn is_about(&self, (policy, word): (&str, &str), now: Timestamp) -> bool {
         self.is_active(now)
             && self.spec.policies.iter().any(|it| it == policy)
             && self.spec.permits.iter().any(|permit| permit.0 == word)
     }
 
-    /// Why an experiment would still be there when this has ended, unless that is permitted by name. What strikes
-    /// again by itself never is: nobody would ever judge it again.
+    /// Returns an explanation if the experiment would outlast the exemption, unless
+    /// `DurationMissing` is permitted. An experiment that keeps injecting faults on its own is
+    /// never exempted, because it would never be judged again.
     fn outlived_by(&self, experiment: &Experiment, now: Timestamp) -> Option<&'static str> {
         if experiment.goes_on() {
             return Some(GOES_ON);
@@ -97,7 +99,7 @@ impl Exemption {
         let mut faults = experiment.faults.iter();
         faults.find_map(|it| match it.lifetime {
             Lifetime::Forever => Some(ENDLESS),
-            // Each run of a schedule is judged when it is made.
+            // Each run of a schedule is judged when it is created.
             Lifetime::For(lasts) if !begins_later(experiment) => {
                 let end = now.saturating_add(lasts).unwrap_or(Timestamp::MAX);
                 (end > self.spec.until.0).then_some(OUTLASTS)
@@ -122,8 +124,8 @@ impl Exemption {
     }
 }
 
-/// Lifts a violation by the first exemption that does. Where one would, had the experiment an end as it has, the
-/// remedy says so.
+/// Marks a violation as lifted by the first exemption that applies. If an exemption nearly applies,
+/// for example because the experiment would outlast it, adds that to the remedy.
 pub(super) fn lift(
     violation: &mut Violation,
     exemptions: &[Exemption],
@@ -142,9 +144,7 @@ pub(super) fn lift(
         outlived = outlived.or(Some((&exemption.name, why)));
     }
     let told = match outlived {
-        Some((name, why)) => Some(format!(
-            "Exemption {name} has an end and does not lift it: {why}"
-        )),
+        Some((name, why)) => Some(format!("Exemption {name} does not apply because {why}")),
         None => made_of(case, maker).find_map(|it| for_others(violation, exemptions, (case, it))),
     };
     if let Some(told) = told {
@@ -154,7 +154,8 @@ pub(super) fn lift(
     }
 }
 
-/// All that an object is made of: a schedule or workflow, and the workflow of which that schedule is a step.
+/// Returns the ancestors of an object: its schedule or workflow, and the workflow that the schedule
+/// is a step of.
 fn made_of<'a>(
     case: &Case<'a>,
     maker: Option<&'a ObjectRef>,
@@ -164,8 +165,8 @@ fn made_of<'a>(
     maker.into_iter().chain(workflow)
 }
 
-/// What is said where an exemption is meant for what makes an object, and not for the account that does so: whoever has
-/// written that is not known any more.
+/// Returns a hint if an exemption matches the object's parent but not the account that creates the
+/// object. The author of the parent is no longer known at that point.
 fn for_others(
     violation: &Violation,
     exemptions: &[Exemption],
@@ -177,12 +178,12 @@ fn for_others(
     let mut others = exemptions.iter().filter(meant);
     let other = others.find(|it| !user.name.is_empty() && !it.accepts(user))?;
     Some(format!(
-        "Exemption {} is meant for {maker}, and would lift it if its accounts listed {} too, which makes this of that",
+        "Exemption {} covers the parent {maker}, but this object is created by {}; add that user to the Exemption's accounts",
         other.name, user.name
     ))
 }
 
-/// What the types do not say about an exemption.
+/// Validates the constraints on an exemption that its types do not express.
 fn check(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
     let field = object.spec();
     let refuse = |wrong: bool, name: &str, accepted: &str| {
@@ -202,33 +203,41 @@ fn check(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
         .permits
         .iter()
         .any(|it| it.0 == Reason::PrimaryAtRisk.name());
-    refuse(spec.reason.trim().is_empty(), "reason", "why it is needed")?;
+    refuse(
+        spec.reason.trim().is_empty(),
+        "reason",
+        "a non-empty justification",
+    )?;
     refuse(
         spec.approved_by.trim().is_empty(),
         "approvedBy",
-        "who approved it",
+        "the name of the approver",
     )?;
     refuse(
         spec.policies.is_empty(),
         "policies",
-        "at least one name of a policy",
+        "at least one policy name",
     )?;
     refuse(spec.permits.is_empty(), "permits", "at least one reason")?;
-    refuse(!bounded, "until", "a time after from, by at most 30 days")?;
+    refuse(
+        !bounded,
+        "until",
+        "a time after spec.from and at most 30 days later",
+    )?;
     refuse(
         !meant,
         "objects",
-        "at least one kind, namespace or name, and no empty list",
+        "at least one kind, namespace or name, and no empty lists",
     )?;
     refuse(
         spec.primary.is_some() && !risks,
         "primary",
-        "permits: [PrimaryAtRisk] beside it",
+        "it to be set only if spec.permits includes PrimaryAtRisk",
     )?;
     refuse(
         spec.primary.is_none() && risks,
         "primary",
-        "\"Allowed\", because it permits PrimaryAtRisk",
+        "\"Allowed\", because spec.permits includes PrimaryAtRisk",
     )
 }
 
@@ -256,14 +265,14 @@ mod tests {
         })
     }
 
-    /// The exemption with one field of its spec changed; `null` removes it.
+    /// Returns the exemption with one spec field changed. `null` removes the field.
     fn with(field: &str, value: Value) -> Value {
         let mut changed = exemption();
         changed["spec"][field] = value;
         changed
     }
 
-    /// Whether the exemption lifts the share, at this instant.
+    /// Returns true if the exemption lifts `MaxShareExceeded` at this time.
     fn lifts(exemption: Value, now: &str) -> bool {
         let mut fixture = Fixture::new(10, 6);
         fixture.request.user.groups.push("dba".to_owned());
@@ -271,15 +280,18 @@ mod tests {
         let limits = json!({"limits": {"maxSharePercent": 25, "maxPods": 5}});
         let set = PolicySet::compile(&[policy(&limits), object(exemption)]).unwrap();
         let found = evaluate(&set, &fixture.case());
-        assert_eq!(found.len(), 2, "an exempted violation stays listed");
-        assert_eq!(found[1].exempted_by, None, "maxPods is not permitted");
+        assert_eq!(found.len(), 2, "an exempted violation must still be listed");
+        assert_eq!(
+            found[1].exempted_by, None,
+            "the exemption does not permit MaxPodsExceeded"
+        );
         found[0].exempted_by.as_deref() == Some("drill")
     }
 
     #[test]
     fn it_holds_from_its_beginning_to_before_its_end() {
         assert!(lifts(exemption(), "2026-11-21T10:00:00Z"));
-        // The fault takes five minutes.
+        // The fault lasts five minutes.
         assert!(lifts(exemption(), "2026-11-21T16:55:00Z"));
         assert!(!lifts(exemption(), "2026-11-21T16:55:01Z"));
         assert!(!lifts(exemption(), "2026-11-21T09:59:59Z"));
@@ -304,7 +316,8 @@ mod tests {
         assert!(lifts(with("objects", json!({"names": ["*"]})), now));
     }
 
-    /// Who lifts the share of what the fixture was changed to, and what is said of that violation.
+    /// Returns `exempted_by` and the remedy of the `MaxShareExceeded` violation after changing the
+    /// fixture.
     fn told(permits: &Value, change: impl Fn(&mut Fixture)) -> (Option<String>, String) {
         let mut fixture = Fixture::new(10, 6);
         fixture.request.user.groups.push("dba".to_owned());
@@ -342,7 +355,8 @@ mod tests {
             (found.exempted_by, found.remedy)
         };
         assert_eq!(told(TOOL, &Value::Null).0.as_deref(), Some("drill"));
-        // Anybody may write down a workflow, also who has got hold of the account of another tool.
+        // Any user can set the workflow label, including one who uses another tool's
+        // ServiceAccount.
         assert_eq!(told("jane", &Value::Null).0, None);
         let other = "system:serviceaccount:litmus:litmus-admin";
         assert_eq!(told(other, &Value::Null).0, None);
@@ -351,7 +365,7 @@ mod tests {
         assert!(remedy.contains(TOOL), "{remedy}");
         let both = json!({"allow": ["group:dba", TOOL]});
         assert_eq!(told(TOOL, &both).0.as_deref(), Some("drill"));
-        // Files do not say who writes them.
+        // Files have no user.
         assert_eq!(told("", &Value::Null).0.as_deref(), Some("drill"));
         let (_, remedy) = told("", &json!({"allow": ["group:dba"]}));
         assert!(!remedy.contains("Exemption"), "{remedy}");
@@ -362,7 +376,7 @@ mod tests {
         let endless = |fixture: &mut Fixture| fixture.fault().lifetime = Lifetime::Forever;
         let (by, remedy) = told(&json!(["MaxShareExceeded"]), endless);
         assert_eq!(by, None);
-        assert!(remedy.ends_with("permit DurationMissing too"), "{remedy}");
+        assert!(remedy.ends_with("also permit DurationMissing"), "{remedy}");
         let (by, remedy) = told(&json!(["MaxShareExceeded", "DurationMissing"]), endless);
         assert_eq!(by.as_deref(), Some("drill"));
         assert!(!remedy.contains("Exemption"), "{remedy}");
@@ -387,7 +401,7 @@ mod tests {
         assert_eq!(told(&permits, lasts(5)).0.as_deref(), Some("drill"));
         let (by, remedy) = told(&permits, lasts(6));
         assert_eq!(by, None);
-        assert!(remedy.ends_with("give it an earlier end"), "{remedy}");
+        assert!(remedy.ends_with("shorten the duration"), "{remedy}");
         let permits = json!(["MaxShareExceeded", "DurationMissing"]);
         assert_eq!(told(&permits, lasts(6)).0.as_deref(), Some("drill"));
     }
@@ -433,8 +447,8 @@ mod tests {
         };
         let (by, remedy) = told(&permits, recurs(Tool::Chaoskube));
         assert_eq!(by, None);
-        assert!(remedy.contains("go on by itself"), "{remedy}");
-        // Each run of a Schedule is an object that is judged.
+        assert!(remedy.contains("keep injecting faults"), "{remedy}");
+        // Each run of a Schedule is a separate object and is judged.
         let (by, _) = told(&permits, recurs(Tool::ChaosMesh));
         assert_eq!(by.as_deref(), Some("drill"));
         let lasting = |fixture: &mut Fixture| {

@@ -1,4 +1,4 @@
-//! A small case for unit tests: one StatefulSet of some pods, one fault, and what it does.
+//! Fixture for unit tests: one StatefulSet, one fault and its blast radius.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ use crate::inventory::{
 use crate::object::{Object, ObjectRef};
 use crate::request::{Request, User};
 
-/// A case, to be changed before it is judged.
+/// A case that tests modify before evaluating it.
 pub(super) struct Fixture {
     pub(super) inventory: Inventory,
     pub(super) group: Group,
@@ -34,7 +34,7 @@ pub(super) fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// A policy with this `spec`.
+/// Returns a policy with this `spec`.
 pub(super) fn policy(spec: &Value) -> Object {
     object(json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
@@ -42,7 +42,8 @@ pub(super) fn policy(spec: &Value) -> Object {
     }))
 }
 
-/// The pods `shop/ledger-0` and on of one StatefulSet; the first is labelled as its primary.
+/// Builds an inventory with a StatefulSet and its pods `shop/ledger-0`, `shop/ledger-1` and so on.
+/// The first pod is labelled as the primary.
 fn world(pods: u32) -> Inventory {
     let pod = |index: u32| {
         let role = if index == 0 { "primary" } else { "replica" };
@@ -71,7 +72,7 @@ fn world(pods: u32) -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// A cluster that has a database of this engine, `shop/ledger`, and none of its three pods.
+/// Builds an inventory with the database `shop/ledger` of this engine, and none of its three pods.
 pub(super) fn without_pods(engine: &str) -> Inventory {
     let database = object(json!({
         "apiVersion": "apps/v1", "kind": "StatefulSet",
@@ -133,7 +134,8 @@ pub(super) fn database(standbys: u32) -> Database {
 }
 
 impl Fixture {
-    /// A fault that hits `hits` of `pods` healthy pods, drawn by `mode: fixed-percent`.
+    /// Creates a case whose fault hits `hits` of `pods` healthy pods, drawn with
+    /// `mode: fixed-percent`.
     pub(super) fn new(pods: u32, hits: u32) -> Self {
         let inventory = world(pods);
         let ids: Vec<PodId> = (0..pods).map(PodId).collect();
@@ -189,7 +191,7 @@ impl Fixture {
         }
     }
 
-    /// The same case on a database whose first pod is the primary.
+    /// Like [`Self::new`], but on a database whose first pod is the primary.
     pub(super) fn database(pods: u32, hits: u32) -> Self {
         let mut fixture = Self::new(pods, hits);
         fixture.group.database = Some(Box::new(database(pods - 1)));
@@ -208,7 +210,7 @@ impl Fixture {
             | Aim::Nodes(_)
             | Aim::Isolation(_)
             | Aim::Unknown(_) => {
-                panic!("no pods")
+                panic!("the fault does not target pods")
             }
         }
     }
@@ -231,7 +233,7 @@ impl Fixture {
         }
     }
 
-    /// What a policy with this `spec` says, whatever it protects.
+    /// Returns the violations of a policy with this `spec`, regardless of what it protects.
     pub(super) fn under(&self, spec: &Value) -> Vec<Violation> {
         let set = PolicySet::compile(&[policy(spec)]).unwrap();
         let case = self.case();
@@ -246,19 +248,19 @@ impl Fixture {
             .collect()
     }
 
-    /// The only violation of these limits.
+    /// Returns the violation of these limits, and asserts that there is exactly one.
     pub(super) fn only(&self, limits: &Value) -> Violation {
         let mut violations = self.under(&json!({"limits": limits}));
         assert_eq!(violations.len(), 1, "{violations:#?}");
         violations.remove(0)
     }
 
-    /// Asserts that these limits are kept.
+    /// Asserts that these limits are satisfied.
     pub(super) fn keeps(&self, limits: &Value) {
         assert_eq!(self.under(&json!({"limits": limits})), Vec::new());
     }
 
-    /// Another experiment, live on the same group since `started`.
+    /// Adds another experiment that has been live on the same group since `started`.
     pub(super) fn live(mut self, started: Option<Timestamp>) -> Self {
         let mut experiment = self.experiment.clone();
         experiment.object = ObjectRef {

@@ -1,6 +1,6 @@
-//! What is permitted: policies and exemptions, and how a case is held against them.
+//! Policies and exemptions, and their evaluation against an experiment.
 
-// What users write, and what becomes of it.
+// The API types and their compiled forms.
 pub mod spec;
 mod compile;
 mod protects;
@@ -8,7 +8,7 @@ mod account;
 mod windows;
 mod exemption;
 
-// How a case is held against it.
+// Evaluation of a case.
 mod context;
 mod limits;
 pub mod rules;
@@ -16,7 +16,7 @@ mod violation;
 mod remedy;
 mod undeclared;
 
-// What is asked before there is a case.
+// Window checks that need no case.
 mod shut;
 
 #[cfg(test)]
@@ -30,6 +30,7 @@ pub use protects::Protected;
 pub use shut::{Newcomer, Shut, may_shut, shut};
 pub use spec::crds::{crds, tidied};
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
+pub(crate) use violation::COMPILATION;
 pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};
 
 use jiff::Timestamp;
@@ -42,23 +43,23 @@ use crate::fault::Experiment;
 use crate::inventory::Inventory;
 use crate::request::{Request, User};
 
-/// Everything that a limit or a rule may see.
+/// Input of a policy evaluation: everything that a limit or a rule can read.
 #[derive(Debug, Clone, Copy)]
 pub struct Case<'a> {
-    /// Who asks for what.
+    /// The admission request.
     pub request: &'a Request,
-    /// What it would do.
+    /// The faults that the request would inject.
     pub experiment: &'a Experiment,
-    /// The worst of it.
+    /// The worst case of the experiment.
     pub blast: &'a BlastRadius,
-    /// The cluster.
+    /// The state of the cluster.
     pub inventory: &'a Inventory,
-    /// The instant of the judgement.
+    /// Time of the evaluation.
     pub now: Timestamp,
 }
 
-/// Every limit and rule that the case does not keep, of every policy that protects what it can reach,
-/// in a stable order. Those that an exemption lifts are among them and say so.
+/// Returns the violations of every policy that protects something the case can reach, in a stable
+/// order. Violations that an exemption lifts are included, with `exempted_by` set.
 #[must_use]
 pub fn evaluate(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
     let mut violations = Vec::new();
@@ -82,8 +83,8 @@ pub fn evaluate(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
     violations
 }
 
-/// The policies that have a say in a case, by name: they protect something in its reach, and none of their
-/// conditions is false.
+/// Returns the names of the policies that apply to a case: they protect something it can reach, and
+/// none of their match conditions is false.
 #[must_use]
 pub fn asked<'p>(policies: &'p PolicySet, case: &Case<'_>) -> Vec<&'p str> {
     let (facts, common) = (Facts::of(case), Common::of(case, policies));
@@ -96,7 +97,7 @@ pub fn asked<'p>(policies: &'p PolicySet, case: &Case<'_>) -> Vec<&'p str> {
     asked.map(|policy| policy.name.as_str()).collect()
 }
 
-/// The first of the policies with a say in a case whose `accounts` do not list this one, by name.
+/// Returns the name of the first applicable policy whose `accounts` limit does not list `user`.
 #[must_use]
 pub fn barring<'p>(policies: &'p PolicySet, case: &Case<'_>, user: &User) -> Option<&'p str> {
     let bars = |policy: &&Policy| {
@@ -112,8 +113,8 @@ pub fn barring<'p>(policies: &'p PolicySet, case: &Case<'_>, user: &User) -> Opt
     names.find(|name| asked.contains(name))
 }
 
-/// Adds what a policy says that protects something in reach: nothing where one of its conditions is
-/// false.
+/// Appends the violations of a policy that protects something in reach, unless one of its match
+/// conditions is false.
 fn ask(context: &LimitContext<'_>, facts: &Facts<'_>, violations: &mut Vec<Violation>) {
     let mut trial = Trial::new(&context.policy.rules, facts);
     let Some(failed) = trial.conditions(context) else {

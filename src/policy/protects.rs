@@ -1,11 +1,12 @@
-//! Whose pods a policy protects: decided by the victim, never by where the chaos object lies.
+//! Selects the pods that a policy protects. Matching uses the affected pods, never the namespace of
+//! the chaos object.
 
 use crate::inventory::{EmptyWorkload, FamilyKind, Group, Inventory, Namespace, PodId, families};
 use crate::object::{Field, Unreadable};
 use crate::selector::LabelSelector;
 use crate::selector_text::read_valid;
 
-/// Whose pods a policy protects, compiled.
+/// The compiled `spec.protects` of a policy.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Protected {
     namespaces: LabelSelector,
@@ -32,15 +33,15 @@ impl Protected {
         })
     }
 
-    /// Whether the policy protects this database or workload, of which `others` are pods beside its
-    /// members.
+    /// Returns true if the policy protects this database or workload. `others` are its pods that
+    /// are not members.
     #[must_use]
     pub fn covers(&self, group: &Group, others: &[PodId], inventory: &Inventory) -> bool {
         let namespace = inventory.namespace(&group.namespace);
         self.covers_in((group, namespace), others, inventory)
     }
 
-    /// The same of a group whose namespace has been looked up.
+    /// Like [`Self::covers`], for a group whose namespace has already been looked up.
     pub(super) fn covers_in(
         &self,
         (group, namespace): (&Group, Option<&Namespace>),
@@ -52,7 +53,8 @@ impl Protected {
             && self.covers_pods(group.members.iter().chain(others), inventory)
     }
 
-    /// The same of a workload without pods: those that come have the labels of its template.
+    /// Like [`Self::covers`], for a workload without pods. Its future pods will have the labels of
+    /// its template.
     pub(super) fn covers_empty(&self, workload: &EmptyWorkload, inventory: &Inventory) -> bool {
         let EmptyWorkload { group, labels, .. } = workload;
         self.covers_kind(group)
@@ -60,8 +62,8 @@ impl Protected {
             && labels.as_ref().is_none_or(|it| self.pods.matches(it))
     }
 
-    /// A namespace that is not in the inventory may have any labels, so that every policy covers it. Where it is
-    /// known by its pods alone, so it is but for its name, which is a label too.
+    /// A namespace that is not in the inventory could have any labels, so every policy covers it.
+    /// If only its pods were observed, only its name label is known.
     fn covers_namespace(&self, namespace: Option<&Namespace>) -> bool {
         let Some(Namespace { labels, known, .. }) = namespace else {
             return true;
@@ -71,7 +73,7 @@ impl Protected {
         requirements.all(|it| it.matches(labels) || may_have(&it.key))
     }
 
-    /// A workload whose pods are not known may have any labels too.
+    /// A workload whose pods are unknown could have any labels, so it is covered.
     fn covers_pods<'a>(
         &self,
         pods: impl Iterator<Item = &'a PodId>,
@@ -96,7 +98,7 @@ impl Protected {
     }
 }
 
-/// The workloads that databases are called by which no operator runs.
+/// Workload kinds that identify databases which are not managed by an operator.
 const WORKLOADS: [&str; 5] = [
     "DaemonSet",
     "Deployment",
@@ -105,8 +107,8 @@ const WORKLOADS: [&str; 5] = [
     "StatefulSet",
 ];
 
-/// Refuses a kind that no database is of: the policy would protect nothing, and nobody would know. A kind that is not
-/// known may be one under an API group that is not known either.
+/// Rejects a kind that no database can have, because the policy would silently protect nothing. An
+/// unknown kind is accepted if its API group is unknown too.
 fn refuse_unknown(field: &Field<'_>) -> Result<(), Unreadable> {
     let text = field.required_text()?;
     let known = match text.split_once('.') {
@@ -123,7 +125,7 @@ fn refuse_unknown(field: &Field<'_>) -> Result<(), Unreadable> {
     }
     let kinds: Vec<&str> = families().map(|it| it.kind).chain(WORKLOADS).collect();
     Err(field.unreadable(format!(
-        "\"*\", one of {}, or another kind with its API group",
+        "\"*\", one of {}, or another kind qualified with its API group",
         kinds.join(", ")
     )))
 }
@@ -136,7 +138,8 @@ mod tests {
     use super::super::fixture::{Fixture, object, policy};
     use crate::inventory::{EmptyWorkload, Inventory, Labels, Origin};
 
-    /// Whether a policy that protects this covers StatefulSet shop/ledger, as a database or not.
+    /// Returns true if a policy with this `protects` covers the StatefulSet shop/ledger, as a
+    /// database or as a plain workload.
     fn covers(protects: &Value, is_database: bool) -> bool {
         let fixture = if is_database {
             Fixture::database(3, 1)

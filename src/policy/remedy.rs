@@ -1,17 +1,17 @@
-//! What to change so that a limit is kept: the field, and what it would accept.
+//! Remedies: the field to change so that a limit is satisfied, and how to change it.
 
 use super::context::LimitContext;
 use crate::calendar::format_duration;
 use crate::fault::{Aim, Fault, Mode, Overlap, Target, Tool};
 
-/// A field of the chaos object and what would be accepted there.
+/// A field of the chaos object and advice on how to change it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Remedy {
     pub(super) field: String,
     pub(super) phrase: String,
 }
 
-/// The fault to change: of those given, the one that hits most.
+/// The fault to change: the one that hits the most pods among those given.
 #[derive(Clone, Copy)]
 pub(super) struct Culprit<'a> {
     index: usize,
@@ -34,7 +34,7 @@ impl<'a> Culprit<'a> {
         })
     }
 
-    /// The field that says which pods are selected.
+    /// Returns the path of the field that selects the pods.
     pub(super) fn selector_field(&self) -> String {
         let field = match &self.fault.aim {
             Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
@@ -46,9 +46,9 @@ impl<'a> Culprit<'a> {
         or(field, &self.fault.field)
     }
 
-    /// How to hit at most `permitted` of `size`.
+    /// Returns a remedy that makes the fault hit at most `permitted` of `size` pods.
     pub(super) fn fewer(&self, context: &LimitContext<'_>, permitted: u32, size: u32) -> Remedy {
-        let pods = format!("{permitted} of {size} or fewer would be allowed");
+        let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
             _ if self.is_felt_around(context) => Remedy {
                 field: self.selector_field(),
@@ -56,35 +56,37 @@ impl<'a> Culprit<'a> {
             },
             _ if permitted == 0 => Remedy {
                 field: self.selector_field(),
-                phrase: "a selection without any of them would be allowed".to_owned(),
+                phrase: "change the target so that it excludes these pods".to_owned(),
             },
             Aim::Pods(target) if target.is_drawn() => Remedy {
                 field: self.selector_field(),
-                phrase: format!("its pods are drawn already; a new one that hits {pods}"),
+                phrase: format!(
+                    "its pods have already been selected; create a new experiment that targets {pods}"
+                ),
             },
             Aim::Pods(target) if self.alone => self.draw(context, target, (permitted, size)),
             Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
                 Remedy {
                     field: amount_field(target, &self.fault.field),
-                    phrase: pods,
+                    phrase: format!("target {pods}"),
                 }
             }
             Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => Remedy {
                 field: self.selector_field(),
-                phrase: pods,
+                phrase: format!("target {pods}"),
             },
         }
     }
 
-    /// Whether everything on the nodes of the pods that it selects feels it, so that neither their number nor their
-    /// labels are a bound.
+    /// Returns true if the fault affects every pod on the nodes of the selected pods, so that
+    /// neither the number nor the labels of the selected pods bound it.
     pub(super) fn is_felt_around(&self, context: &LimitContext<'_>) -> bool {
         let selects_pods = !matches!(self.fault.aim, Aim::Nodes(_));
         let reach = context.reach(self.index);
         selects_pods && reach.is_some_and(|reach| !reach.nodes.is_empty())
     }
 
-    /// How a single draw stays within `permitted`, in the words of its mode.
+    /// Returns a remedy that keeps a single draw within `permitted`, in terms of the target's mode.
     fn draw(
         &self,
         context: &LimitContext<'_>,
@@ -99,22 +101,22 @@ impl<'a> Culprit<'a> {
         Remedy {
             field: amount_field(target, &self.fault.field),
             phrase: bound(target.mode, draws, listed, tool)
-                .unwrap_or_else(|| format!("{draws} of {size} or fewer would be allowed")),
+                .unwrap_or_else(|| format!("target at most {draws} of {size} pods")),
         }
     }
 
-    /// How a fault that draws again too soon is kept from it.
+    /// Returns a remedy for a fault that draws again before the previous pods have recovered.
     fn rarer(&self, context: &LimitContext<'_>, (permitted, size): (u32, u32)) -> Remedy {
         let experiment = context.case.experiment;
         let lifetime = self.fault.lifetime;
         let schedule = experiment.schedule.as_ref();
         let (field, how) = match schedule.and_then(|it| Some((it, it.lacking_gap(lifetime)?))) {
             Some((schedule, gap)) => {
-                let how = format!("; {} between two runs are enough", format_duration(gap));
+                let how = format!("; leave at least {} between runs", format_duration(gap));
                 (&schedule.field, how)
             }
             None if experiment.tool == Tool::Litmus => {
-                let how = "; with a CHAOS_INTERVAL no shorter than this it draws once";
+                let how = "; set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
                 (&self.fault.duration_field, how.to_owned())
             }
             None => (&self.fault.duration_field, String::new()),
@@ -122,13 +124,13 @@ impl<'a> Culprit<'a> {
         Remedy {
             field: field.clone(),
             phrase: format!(
-                "{permitted} of {size} or fewer at once would be allowed, but it draws again \
-                 before its earlier victims are back{how}"
+                "at most {permitted} of {size} pods may be hit at once, but new pods are \
+                 selected before the previous ones have recovered{how}"
             ),
         }
     }
 
-    /// How many each draw may take where several are in effect together.
+    /// Returns the number of pods that each draw may take when several draws overlap.
     fn each_draw(&self, permitted: u32) -> Option<u32> {
         match self.fault.overlap {
             Overlap::AtMost(draws) => permitted.checked_div(draws.max(1)).filter(|each| *each > 0),
@@ -137,34 +139,33 @@ impl<'a> Culprit<'a> {
     }
 }
 
-/// How a fault that a whole node feels hits at most `permitted` of `size`.
+/// Returns the advice for making a node-wide fault hit at most `permitted` of `size` pods.
 fn around(permitted: u32, size: u32) -> String {
     let few = if permitted == 0 {
-        "none of them".to_owned()
+        "none of these pods".to_owned()
     } else {
-        format!("{permitted} of {size} or fewer")
+        format!("at most {permitted} of these {size} pods")
     };
-    format!(
-        "everything on the nodes of its pods feels it; a selection on nodes with {few} would be allowed"
-    )
+    format!("this fault affects every pod on the selected nodes; target only nodes that run {few}")
 }
 
-/// The largest value of the mode with which at most `draws` of a list of `listed` are drawn.
+/// Returns advice with the largest value of `mode` that draws at most `draws` pods from a list of
+/// `listed`.
 fn bound(mode: Mode, draws: u32, listed: usize, tool: Tool) -> Option<String> {
     match mode {
         Mode::One | Mode::All => (tool == Tool::ChaosMesh)
-            .then(|| format!("mode fixed with value \"{draws}\" or less would be allowed")),
+            .then(|| format!("use mode fixed and set the value to \"{draws}\" or less")),
         Mode::Fixed(_)
         | Mode::Percent(_)
         | Mode::UpToPercent(_)
         | Mode::AtLeastOne(_)
         | Mode::Nearest { .. } => mode
             .at_most(draws.into(), listed)
-            .map(|number| format!("{number} or less would be allowed")),
+            .map(|number| format!("reduce the value to {number} or less")),
     }
 }
 
-/// The field that says how many are drawn.
+/// Returns the path of the field that sets how many pods are drawn.
 fn amount_field(target: &Target, whole: &str) -> String {
     let field = match target.mode {
         Mode::One | Mode::All => &target.mode_field,
@@ -198,10 +199,13 @@ mod tests {
     fn what_a_whole_node_feels_is_bounded_by_who_runs_there() {
         let mut fixture = Fixture::new(10, 6);
         fixture.blast.faults[0].nodes = vec![NodeId(0)];
-        for (limit, few) in [(25, "2 of 10 or fewer"), (5, "none of them")] {
+        for (limit, few) in [
+            (25, "at most 2 of these 10 pods"),
+            (5, "none of these pods"),
+        ] {
             let found = fixture.only(&json!({"maxSharePercent": limit}));
             assert_eq!(found.field, "spec.selector");
-            let phrase = format!("a selection on nodes with {few} would be allowed");
+            let phrase = format!("target only nodes that run {few}");
             assert!(found.remedy.ends_with(&phrase), "{}", found.remedy);
         }
     }
@@ -226,16 +230,17 @@ mod tests {
         };
         let (field, how) = told(Some(every(1)));
         assert_eq!(field, "spec.schedule");
-        assert_eq!(how, "5m between two runs are enough");
-        let once = "with a CHAOS_INTERVAL no shorter than this it draws once";
+        assert_eq!(how, "leave at least 5m between runs");
+        let once =
+            "set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
         for schedule in [None, Some(every(5))] {
             let (field, how) = told(schedule);
             assert_eq!((field.as_str(), how.as_str()), ("spec.duration", once));
         }
-        // No other tool has such a field.
+        // Only Litmus has such a field.
         fixture.experiment.tool = Tool::ChaosMesh;
         let remedy = fixture.only(&json!({"minHealthy": 6})).remedy;
-        let end = "it draws again before its earlier victims are back";
+        let end = "new pods are selected before the previous ones have recovered";
         assert!(remedy.ends_with(end), "{remedy}");
     }
 
@@ -249,7 +254,7 @@ mod tests {
                 };
                 for mode in [Mode::Percent, Mode::UpToPercent, Mode::AtLeastOne, nearest] {
                     let phrase = bound(mode(1), draws, listed, Tool::ChaosMesh).unwrap();
-                    let value: u32 = phrase.split(' ').next().unwrap().parse().unwrap();
+                    let value: u32 = phrase.split(' ').nth(4).unwrap().parse().unwrap();
                     let most = |value| mode(value).most_draws(listed);
                     assert!(most(value) <= draws as usize, "{value} of {listed}");
                     assert!(
@@ -268,7 +273,7 @@ mod tests {
 
     #[test]
     fn mode_all_becomes_a_fixed_number_where_the_tool_has_one() {
-        let fixed = "mode fixed with value \"2\" or less would be allowed";
+        let fixed = "use mode fixed and set the value to \"2\" or less";
         assert_eq!(
             bound(Mode::All, 2, 3, Tool::ChaosMesh).as_deref(),
             Some(fixed)
@@ -292,9 +297,9 @@ mod tests {
             let context = LimitContext::new(&set.policies()[0], &common);
             let culprit = Culprit::of(&context, &[0, 1]).unwrap();
             assert_eq!(culprit.index, index, "{hits:?}");
-            // What the mode of one may say depends on the others.
+            // The allowed value of one fault's mode depends on the other faults.
             let remedy = culprit.fewer(&context, 2, 10);
-            assert_eq!(remedy.phrase, "2 of 10 or fewer would be allowed");
+            assert_eq!(remedy.phrase, "target at most 2 of 10 pods");
         }
     }
 }

@@ -1,45 +1,45 @@
-//! What keeps chaos away from a database or workload, now or before long: asked before an experiment begins and while
-//! it runs, of the windows of every policy.
+//! Finds the closed windows and blackouts that block chaos on a database or workload, now or soon.
+//! They are checked across all policies before an experiment starts and while it runs.
 
 use std::time::Duration;
 
 use jiff::Timestamp;
 
 use super::rules::{Facts, Trial};
-use super::windows::{PolicyWindows, reason};
+use super::windows::{PolicyWindows, describe_start, reason};
 use super::{Enforcement, Policy, PolicySet, Reason};
 use crate::calendar::{Closure, Windows};
 use crate::inventory::{GroupId, Inventory};
 use crate::object::{ObjectRef, Unreadable};
 use crate::request::{Operation, Request, User, Wording};
 
-/// What keeps chaos away from a database or workload for a time.
+/// A closed window or blackout that blocks chaos on a database or workload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Shut {
-    /// The policy.
+    /// Name of the policy.
     pub policy: String,
-    /// What of it does so: a blackout by its name, or the hours allowed.
+    /// The part of the policy that blocks chaos: a named blackout, or the allowed hours.
     pub window: String,
-    /// Why, a phrase that names both.
+    /// Human-readable explanation that names the policy and the window.
     pub why: String,
-    /// Whether it does so now, and not only before long.
+    /// True if chaos is blocked now, false if it will be blocked soon.
     pub now: bool,
-    /// Whether what runs is ended by it.
+    /// True if running experiments are stopped.
     pub halts: bool,
     reason: Reason,
 }
 
-/// Who would run something, as exemptions name it.
+/// The object and user that would start chaos, as exemptions match them.
 #[derive(Debug, Clone, Copy)]
 pub struct Newcomer<'a> {
     /// The chaos object.
     pub object: &'a ObjectRef,
-    /// Who makes it.
+    /// The user that creates the object.
     pub user: &'a User,
 }
 
 impl Newcomer<'_> {
-    /// What will be asked for, as far as it is known.
+    /// Returns the future request, with the fields that are already known.
     fn request(&self) -> Request {
         Request {
             operation: Operation::Create,
@@ -55,9 +55,9 @@ impl Newcomer<'_> {
     }
 }
 
-/// What keeps chaos away from a database or workload now, or before so long has passed: by the windows of the
-/// policies that protect it and deny, unless an exemption lifts them. What ends what runs comes first, then what is
-/// closed already.
+/// Returns the windows that block chaos on a database or workload now or within the given duration.
+/// Considers the `Deny` policies that protect it, except for windows that an exemption lifts.
+/// Windows that stop running experiments come first, then those that are already closed.
 #[must_use]
 pub fn shut(
     policies: &PolicySet,
@@ -67,7 +67,7 @@ pub fn shut(
 ) -> Vec<Shut> {
     let group = inventory.group(group);
     let request = newcomer.request();
-    let why = "nothing has been made yet";
+    let why = "the chaos object has not been created yet";
     let facts = Facts::new(
         (&request, inventory, when.0),
         Err(why.to_owned()),
@@ -90,8 +90,8 @@ pub fn shut(
     worst_first(found.filter(stays).collect())
 }
 
-/// The same of whatever it may be: by the windows of every policy that denies. When databases back themselves up is
-/// not among them, since that is told by the database.
+/// Returns the windows of all `Deny` policies that could block chaos on an unknown target.
+/// Blackouts for database backups are not included, because their schedules come from the database.
 #[must_use]
 pub fn may_shut(policies: &PolicySet, when: (Timestamp, Duration)) -> Vec<Shut> {
     let each = denying(policies).flat_map(|(policy, windows)| own(policy, windows, when));
@@ -118,11 +118,12 @@ fn worst_first(mut found: Vec<Shut>) -> Vec<Shut> {
     found
 }
 
-/// When a database backs itself up is not known: it may do so now.
+/// Returns the blackout for a database whose backup schedule is unknown, so a backup may be running
+/// now.
 fn untold(policy: &Policy, error: &Unreadable) -> Shut {
     let policy = policy.name.clone();
     Shut {
-        why: format!("when it backs itself up cannot be told: {error}, by policy {policy}"),
+        why: format!("cannot determine the database's backup schedule: {error} (policy {policy})"),
         window: "its own backups".to_owned(),
         now: true,
         halts: false,
@@ -139,7 +140,7 @@ fn shut_by(
     let told = |by: &Closure, phrase: String| Shut {
         policy: policy.name.clone(),
         window: by.to_string(),
-        why: format!("{phrase}, by policy {}", policy.name),
+        why: format!("{phrase} (policy {})", policy.name),
         now: false,
         halts: false,
         reason: reason(by),
@@ -154,7 +155,11 @@ fn shut_by(
         });
     }
     let closing = windows.closes_within(now, within)?;
-    let phrase = format!("it may still run at {}, {}", closing.at, closing.by);
+    let phrase = format!(
+        "the experiment may still be running at {}, {}",
+        closing.at,
+        describe_start(&closing.by)
+    );
     Some(told(&closing.by, phrase))
 }
 
@@ -196,7 +201,7 @@ mod tests {
         assert!(now.now && now.halts, "{now:?}");
         assert_eq!(
             now.why,
-            "blackout month-end until 2026-10-01T12:00:00Z, by policy production"
+            "blackout month-end until 2026-10-01T12:00:00Z (policy production)"
         );
         let later = &found(&blackout("0 12 * * *", true), 2)[0];
         assert!(!later.now && !later.halts, "{later:?}");
@@ -221,7 +226,7 @@ mod tests {
         };
         assert_eq!(exempted(&closed, "Blackout"), []);
         assert_eq!(exempted(&closed, "OutsideWindow").len(), 1);
-        // Both close it: lifting one leaves the other.
+        // Both the hours and the blackout block it, and lifting one leaves the other.
         closed["windows"]["allow"] = json!([{"from": "12:00", "to": "13:00"}]);
         let found = exempted(&closed, "Blackout");
         assert_eq!(found.len(), 1);
@@ -263,7 +268,7 @@ mod tests {
         };
         assert_eq!(under("!request.userInfo.username.startsWith('ja')"), 0);
         assert_eq!(under("request.userInfo.username == 'jane'"), 1);
-        // What will be made is not known yet.
+        // The object does not exist yet.
         assert_eq!(under("object != null"), 1);
         assert_eq!(under("has(request.resource)"), 1);
         assert_eq!(under("experiment.declared"), 1);

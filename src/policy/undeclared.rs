@@ -1,11 +1,12 @@
-//! Policies applied to objects that do not declare themselves as chaos. Only databases are protected from those.
+//! Applies policies to objects that are not declared as chaos. Only databases are protected from
+//! those.
 
 use std::collections::BTreeSet;
 
 use super::{Case, Policy, PolicySet, Reason, Violation, evaluate, exemption};
 use crate::inventory::GroupId;
 
-/// Returns the violations of the evidence in an object, as far as they concern a protected database.
+/// Returns the violations that the evidence in an object causes for protected databases.
 pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
     let is_database = |id: GroupId| case.inventory.group(id).database.is_some();
     let all = policies.policies().iter();
@@ -63,7 +64,7 @@ fn summarize(policy: &Policy, violations: &[&Violation], case: &Case<'_>) -> Opt
         permitted: "no violation in the worst case".to_owned(),
         field: first.field.clone(),
         remedy:
-            "name its targets literally, or narrow its RBAC permissions and its access to the node"
+            "specify its targets as literal values, or restrict its RBAC permissions and its access to the node"
                 .to_owned(),
         enforcement: policy.enforcement.min(policy.suspected_chaos),
         group,

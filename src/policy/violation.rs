@@ -1,24 +1,24 @@
-//! A limit or rule that is not kept.
+//! Violations of limits and rules, and their reasons.
 
 use crate::inventory::GroupId;
 
 macro_rules! reasons {
     ($($(#[doc = $doc:literal])+ $name:ident,)+) => {
-        /// Why a request is not permitted, the word for machines. `docs/checks.md` explains each.
+        /// Machine-readable reason for a violation. `docs/checks.md` explains each one.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Reason { $($(#[doc = $doc])+ $name,)+ }
 
         impl Reason {
-            /// Every reason, in the order in which violations are reported.
+            /// All reasons, in the order in which violations are reported.
             pub const ALL: &'static [Reason] = &[$(Reason::$name,)+];
 
-            /// The word itself, PascalCase.
+            /// Returns the reason in PascalCase.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self { $(Self::$name => stringify!($name),)+ }
             }
 
-            /// What it means, a sentence.
+            /// Returns a one-sentence description.
             #[must_use]
             pub fn meaning(self) -> &'static str {
                 match self { $(Self::$name => concat!($($doc),+),)+ }
@@ -28,87 +28,91 @@ macro_rules! reasons {
 }
 
 reasons! {
-    /// The chaos object cannot be read, so that nothing bounds what it does.
+    /// The chaos object cannot be parsed, so its blast radius is unknown.
     Unreadable,
-    /// What the experiment is aimed at cannot be resolved in this cluster.
+    /// The target of the experiment cannot be resolved in this cluster.
     Unresolvable,
-    /// The object carries a status that would make its tool skip the selector.
+    /// The object has a status that would make its chaos tool bypass the selector.
     ForgedStatus,
-    /// The cluster's state is not known well enough to judge.
+    /// The cluster state is unavailable or too stale to judge the request.
     InventoryUnavailable,
-    /// What it may hit could not be reserved for it, so that another experiment could be promised the same.
+    /// The pods that the experiment can hit could not be reserved, so another experiment could be
+    /// admitted for the same pods.
     ReservationFailed,
-    /// The policy that would judge cannot be read.
+    /// A policy is invalid or cannot be read.
     PolicyInvalid,
-    /// It says that it is of a run, and that run does not inject it now.
+    /// The object claims to belong to an ExperimentRun that is not currently injecting it.
     NotOfItsRun,
-    /// It can reach pods that no chaos may reach.
+    /// The experiment can reach pods that are protected from all chaos.
     ProtectedTarget,
-    /// It can reach pods that have not opted in to chaos.
+    /// The experiment can reach pods that have not opted in to chaos.
     OptInMissing,
-    /// Whoever asks may not start chaos here.
+    /// The user is not allowed to start chaos on these pods.
     AccountDenied,
-    /// It causes an action that the policy does not permit.
+    /// The experiment uses an action that the policy does not allow.
     ActionDenied,
-    /// It has an effect that the policy does not permit.
+    /// The experiment has an effect that the policy does not allow.
     EffectDenied,
-    /// It can hit the member of a database that may be writing.
+    /// The experiment can hit a database member that may be the primary.
     PrimaryAtRisk,
-    /// It can leave too few healthy standbys to take over from the primary.
+    /// The experiment can leave too few healthy standbys to take over from the primary.
     StandbysTooFew,
-    /// It can leave a database without the members it needs to serve.
+    /// The experiment can make a database lose quorum.
     QuorumLost,
-    /// It can hit too many units of one database, such as shards, at once.
+    /// The experiment can hit too many units of one database, such as shards, at once.
     MaxUnitsExceeded,
-    /// The database it can hit is not healthy, or busy, already.
+    /// The experiment can hit a database that is already unhealthy or busy.
     DatabaseUnhealthy,
-    /// The database's replicas lag too far behind.
+    /// The replication lag of the database is too high.
     ReplicationLagExceeded,
-    /// The database's newest backup is too old, or there is none.
+    /// The latest backup of the database is too old, or there is none.
     BackupStale,
-    /// Whether the database has a fresh backup cannot be told.
+    /// It is unknown whether the database has a recent backup.
     BackupUnknown,
-    /// It can leave too few healthy pods of a workload or database.
+    /// The experiment can leave too few healthy pods in a workload or database.
     MinHealthyBreached,
-    /// It can break a PodDisruptionBudget.
+    /// The experiment can violate a PodDisruptionBudget.
     BudgetExceeded,
-    /// It can hit too large a share of a workload or database.
+    /// The experiment can hit too high a percentage of a workload or database.
     MaxShareExceeded,
-    /// It can hit too many pods.
+    /// The experiment can hit too many pods.
     MaxPodsExceeded,
-    /// It can take too many nodes.
+    /// The experiment can affect too many nodes.
     MaxNodesExceeded,
-    /// It can reach too many namespaces.
+    /// The experiment can reach too many namespaces.
     MaxNamespacesExceeded,
     /// Too many experiments are live on one workload or database.
     ConcurrencyExceeded,
-    /// It follows another experiment, or its own last run, too soon.
+    /// The experiment starts too soon after another experiment or after its own previous run.
     IntervalTooShort,
-    /// It may last too long.
+    /// A fault can last too long.
     DurationExceeded,
-    /// Nothing ends it.
+    /// A fault never ends.
     DurationMissing,
-    /// It is stronger than permitted.
+    /// The intensity of a fault exceeds the limit.
     IntensityExceeded,
-    /// It matches nothing now and stays armed without an end, or could match protected pods later.
+    /// The experiment matches no pods now and waits for them indefinitely, or could match protected
+    /// pods later.
     NoTarget,
-    /// It is outside the hours in which chaos is allowed.
+    /// The experiment would run outside the allowed hours.
     OutsideWindow,
-    /// It falls into a blackout.
+    /// The experiment would run during a blackout.
     Blackout,
-    /// A rule of the policy does not hold.
+    /// A CEL rule of the policy evaluates to false.
     RuleNotKept,
-    /// Whether a rule or condition of the policy holds cannot be told: its expression errs, or costs too much.
+    /// A CEL rule or match condition of the policy fails to evaluate or exceeds the cost limit.
     RuleFailed,
-    /// The object does not declare itself as chaos, its effect cannot be determined, and its worst case violates the policy.
+    /// The object is not declared as chaos, its effect cannot be determined, and its worst case
+    /// violates the policy.
     SuspectedChaos,
 }
 
 impl Reason {
-    /// Those that say nothing of the request, only that it cannot be judged just now: it is worth asking again.
+    /// Reasons that mean only that the request cannot be judged right now, so a retry may succeed.
     pub const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
 
-    /// Whether it refuses without asking any policy, so that no exemption lifts it.
+    /// Returns true if the reason does not come from a policy's limits or rules, so no exemption
+    /// can lift it.
     #[must_use]
     pub fn needs_no_policy(self) -> bool {
         [
@@ -122,64 +126,70 @@ impl Reason {
         .contains(&self)
     }
 
-    /// Whether it is about an expression of the policy, not about one of the built-in limits.
+    /// Returns true if the reason comes from a CEL expression instead of a built-in limit.
     #[must_use]
     pub fn is_of_rules(self) -> bool {
         [Self::RuleNotKept, Self::RuleFailed].contains(&self)
     }
 }
 
-/// Stands for a limit where nothing bounds what is asked for.
+/// Value of [`Violation::limit`] for a request whose effect is unbounded, so that it exceeds every
+/// limit.
 pub const EVERY_LIMIT: &str = "every limit";
 
-/// How a policy's violations count.
+/// Value of [`Violation::limit`] for a policy or exemption that does not compile.
+pub(crate) const COMPILATION: &str = "compilation";
+
+/// Action to take when a policy is violated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Enforcement {
-    /// They are recorded.
+    /// The violation is only recorded.
     Audit,
-    /// They are returned as warnings.
+    /// The violation is returned as a warning.
     Warn,
-    /// They deny the request.
+    /// The request is denied.
     Deny,
 }
 
-/// One limit or rule that is not kept.
+/// A violation of one limit or rule.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Violation {
-    /// The word for machines. A rule may have one of its own in its place: [`Violation::word`].
+    /// Machine-readable reason. A rule may override it; see [`Violation::reason_name`].
     pub reason: Reason,
-    /// The word that the policy's author gave for a rule.
+    /// The custom reason that the policy sets for a rule.
     pub own_reason: Option<String>,
-    /// The policy's name; empty where no policy is needed to refuse.
+    /// Name of the policy. Empty if the denial does not depend on a policy.
     pub policy: String,
-    /// The limit as the policy spells it, such as `maxSharePercent`; for a rule `rule` and its name.
+    /// Name of the limit as written in the policy, such as `maxSharePercent`. For a rule, `rule`
+    /// followed by its name.
     pub limit: String,
-    /// What was measured.
+    /// The measured value.
     pub measured: String,
-    /// What is permitted.
+    /// The permitted value.
     pub permitted: String,
-    /// The field of the chaos object to change; empty where none would help.
+    /// The field of the chaos object to change. Empty if no change would help.
     pub field: String,
-    /// A sentence for people: what was measured against what is permitted, and where.
+    /// Human-readable description of the measured value, the limit and the affected object.
     pub message: String,
-    /// What would be accepted, a phrase; empty where nothing would.
+    /// Advice on how to resolve the violation. Empty if there is none.
     pub remedy: String,
-    /// How it counts.
+    /// Action to take for this violation.
     pub enforcement: Enforcement,
-    /// The database or workload concerned.
+    /// The affected database or workload.
     pub group: Option<GroupId>,
-    /// The exemption that lifts it, if one does.
+    /// Name of the exemption that lifts the violation, if any.
     pub exempted_by: Option<String>,
 }
 
 impl Violation {
-    /// The word for machines: the rule's own where it has one.
+    /// Returns the machine-readable reason, which is the rule's custom reason if it has one.
     #[must_use]
     pub fn word(&self) -> &str {
         self.own_reason.as_deref().unwrap_or(self.reason.name())
     }
 
-    /// Whose limit or rule is not kept, and which.
+    /// Returns the policy and the violated limit or rule. The fingerprints of SARIF and GitLab
+    /// findings are derived from this string, so it must stay stable.
     #[must_use]
     pub fn source(&self) -> String {
         let Self { policy, limit, .. } = self;
@@ -189,4 +199,19 @@ impl Violation {
             format!("policy {policy}, limit {limit}")
         }
     }
+
+    /// Like [`Self::source`], but names only the policy if no specific limit or rule was violated.
+    pub(crate) fn label(&self) -> String {
+        if [EVERY_LIMIT, COMPILATION].contains(&self.limit.as_str()) {
+            format!("policy {}", self.policy)
+        } else {
+            self.source()
+        }
+    }
+}
+
+/// Formats a count with a regular noun, such as "1 pod" or "2 pods".
+pub(super) fn quantity(count: u32, noun: &str) -> String {
+    let suffix = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{suffix}")
 }

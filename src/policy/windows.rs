@@ -1,4 +1,5 @@
-//! The windows of a policy, compiled: hours, blackouts, and those of databases' own backups.
+//! The compiled windows of a policy: allowed hours, blackouts, and blackouts during database
+//! backups.
 
 use std::time::Duration;
 
@@ -13,16 +14,16 @@ use crate::calendar::{
 use crate::inventory::Group;
 use crate::object::{Field, Unreadable};
 
-/// How long a backup is taken to last where the policy does not say.
+/// Assumed duration of a backup if the policy does not set one.
 const BACKUP: Duration = Duration::from_hours(1);
 
-/// The windows of a policy, compiled. Hours and blackouts are held against separately: an exemption that lifts one
-/// of them says nothing of the other.
+/// The compiled windows of a policy. Hours and blackouts are evaluated separately, because an
+/// exemption for one does not cover the other.
 #[derive(Debug, Clone)]
 pub(super) struct PolicyWindows {
     hours: Windows,
     blackouts: Windows,
-    /// Blackouts while a database backs itself up.
+    /// Blackouts that apply while a database runs a scheduled backup.
     pub(super) backups: Vec<BackupBlackout>,
 }
 
@@ -56,7 +57,7 @@ impl PolicyWindows {
             compiled.hours.allow.push(opening(hours, &at)?);
         }
         if field.get("allow").is_set() && hours.is_empty() {
-            let accepted = "at least one entry, or no such field where all hours are allowed";
+            let accepted = "at least one entry; omit the field to allow all hours";
             return Err(field.get("allow").unreadable(accepted));
         }
         let blackouts = field.get("blackouts").items()?;
@@ -100,7 +101,7 @@ impl PolicyWindows {
             }
             BlackoutSpec { .. } => {
                 return Err(field.unreadable(
-                    "one of: schedule with duration, from with to, fromDatabaseBackups: true",
+                    "exactly one of: schedule and duration, from and to, or fromDatabaseBackups: true",
                 ));
             }
         };
@@ -112,13 +113,13 @@ impl PolicyWindows {
         Ok(())
     }
 
-    /// The hours, and the blackouts.
+    /// Returns the allowed hours and the blackouts.
     pub(super) fn parts(&self) -> [&Windows; 2] {
         [&self.hours, &self.blackouts]
     }
 
-    /// The blackouts of a database's own backups; an error where nobody can tell when it makes them. A policy without
-    /// such blackouts has no need to know.
+    /// Returns the blackouts for a database's scheduled backups, or an error if a backup schedule
+    /// cannot be parsed. The schedules are not read if the policy has no such blackouts.
     pub(super) fn of_database(&self, group: &Group) -> Result<Windows, Unreadable> {
         let database = group.database.iter().filter(|_| !self.backups.is_empty());
         let schedules = database.flat_map(|database| &database.backup_schedules);
@@ -142,11 +143,19 @@ impl PolicyWindows {
     }
 }
 
-/// The reason under which a closure is reported, and may be lifted.
+/// Returns the reason under which a closure is reported and can be exempted.
 pub(super) fn reason(by: &Closure) -> Reason {
     match by {
         Closure::OutsideHours => Reason::OutsideWindow,
         Closure::Blackout(_) => Reason::Blackout,
+    }
+}
+
+/// Describes the start of a closure, as a clause that follows a time.
+pub(super) fn describe_start(by: &Closure) -> String {
+    match by {
+        Closure::OutsideHours => "when the allowed hours end".to_owned(),
+        Closure::Blackout(_) => format!("when {by} starts"),
     }
 }
 
@@ -159,7 +168,7 @@ fn opening(hours: &Hours, field: &Field<'_>) -> Result<Opening, Unreadable> {
     if days.is_some_and(<[Day]>::is_empty) {
         return Err(field
             .get("days")
-            .unreadable("at least one day, or no such field"));
+            .unreadable("at least one day; omit the field to allow all days"));
     }
     let days: Vec<Weekday> = days
         .unwrap_or_default()
@@ -182,7 +191,7 @@ fn weekday(day: Day) -> Weekday {
     }
 }
 
-/// A schedule of an operator: five fields, or six with seconds first.
+/// Parses an operator's cron schedule: five fields, or six with seconds first.
 fn backup_schedule(text: &str, named: Option<&str>) -> Result<Schedule, Unreadable> {
     let refused = |error: &dyn std::fmt::Display| {
         Unreadable::new("schedule", format!("{text:?}"), error.to_string())

@@ -1,12 +1,13 @@
-//! Limits on how much may be hit at once, and on what must be left.
+//! Limits on how much may be hit at once, and on how much must remain.
 
 use crate::blast::BudgetImpact;
 use crate::inventory::Budget;
 use crate::policy::context::{LimitContext, Reached};
 use crate::policy::remedy::{Culprit, Remedy};
+use crate::policy::violation::quantity;
 use crate::policy::{Reason, Violation};
 
-/// A violation whose remedy is to hit fewer pods.
+/// Adds the remedy of hitting fewer pods to a violation.
 fn amount(
     context: &LimitContext<'_>,
     faults: &[usize],
@@ -30,7 +31,7 @@ pub(super) fn min_healthy(context: &LimitContext<'_>) -> Vec<Violation> {
     };
     let short = context.reached.iter().filter_map(|reached| {
         let least = limit.of(reached.impact.size);
-        // Of a workload whose pods have all finished nothing is left to lose.
+        // A workload whose pods have all finished has nothing to lose.
         let counts = reached.impact.size > 0;
         (counts && reached.impact.remaining < least).then(|| too_few_left(context, *reached, least))
     });
@@ -47,8 +48,9 @@ fn too_few_left(context: &LimitContext<'_>, reached: Reached<'_>, least: u32) ->
     } else {
         String::new()
     };
-    let message =
-        format!("{left} of {healthy} healthy pods of {place} may be left, under {least}{written}");
+    let message = format!(
+        "{left} of {healthy} healthy pods of {place} would remain in the worst case, below the minimum of {least}{written}"
+    );
     let violation = Violation {
         measured: left.to_string(),
         permitted: least.to_string(),
@@ -60,7 +62,7 @@ fn too_few_left(context: &LimitContext<'_>, reached: Reached<'_>, least: u32) ->
     if healthy < least {
         let missing = least - healthy;
         let remedy =
-            format!("it would be judged again once {missing} more of its pods are healthy");
+            format!("retry when at least {least} pods are healthy ({missing} more than now)");
         return Violation {
             remedy,
             ..violation
@@ -69,7 +71,8 @@ fn too_few_left(context: &LimitContext<'_>, reached: Reached<'_>, least: u32) ->
     unless_others_are_live(context, reached, (spare, impact.size), violation)
 }
 
-/// What others that are live may take is not ours to give away.
+/// Adds the remedy: wait for another live experiment if there is one, since it already uses up the
+/// spare pods, and otherwise hit fewer pods.
 fn unless_others_are_live(
     context: &LimitContext<'_>,
     reached: Reached<'_>,
@@ -102,8 +105,8 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
         let permitted = u64::from(impact.size) * u64::from(limit) / 100;
         let permitted = u32::try_from(permitted).unwrap_or(u32::MAX);
         let message = format!(
-            "{share} is over {limit}: {} of {} pods of {}",
-            impact.hits, impact.size, reached.group
+            "{share}% of {} ({} of {} pods) exceeds the limit of {limit}%",
+            reached.group, impact.hits, impact.size
         );
         let violation = Violation {
             measured: share.to_string(),
@@ -117,7 +120,8 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
     context.reached.iter().filter(over).map(violation).collect()
 }
 
-/// A limit on a number that concerns the experiment as a whole.
+/// Checks a limit on a count that applies to the entire experiment. `noun` is the singular of what
+/// is counted.
 fn whole(
     context: &LimitContext<'_>,
     (measured, limit): (u32, Option<u32>),
@@ -130,9 +134,15 @@ fn whole(
     Some(Violation {
         measured: measured.to_string(),
         permitted: limit.to_string(),
-        message: format!("{measured} {what} is over {limit}"),
+        message: format!(
+            "a blast radius of {} exceeds the limit of {limit}",
+            quantity(measured, what)
+        ),
         field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
-        remedy: format!("{limit} or fewer would be allowed"),
+        remedy: match limit {
+            0 => format!("use a fault that affects no {what}s"),
+            _ => format!("narrow the target to at most {}", quantity(limit, what)),
+        },
         ..context.violation(reason, name)
     })
 }
@@ -140,7 +150,7 @@ fn whole(
 pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
     let numbers = (context.case.blast.pods, context.policy.limits.max_pods);
     let limit = (Reason::MaxPodsExceeded, "maxPods");
-    let mut found = whole(context, numbers, "pods hit at once", limit);
+    let mut found = whole(context, numbers, "pod", limit);
     if let (Some(violation), Some(limit)) = (&mut found, numbers.1) {
         let faults: Vec<usize> = (0..context.case.experiment.faults.len()).collect();
         let candidates = u32::try_from(context.case.blast.candidates.len()).unwrap_or(u32::MAX);
@@ -156,7 +166,7 @@ pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
 pub(super) fn max_nodes(context: &LimitContext<'_>) -> Vec<Violation> {
     let numbers = (context.case.blast.nodes, context.policy.limits.max_nodes);
     let limit = (Reason::MaxNodesExceeded, "maxNodes");
-    let found = whole(context, numbers, "nodes taken at once", limit);
+    let found = whole(context, numbers, "node", limit);
     found.into_iter().collect()
 }
 
@@ -164,7 +174,7 @@ pub(super) fn max_namespaces(context: &LimitContext<'_>) -> Vec<Violation> {
     let reached = u32::try_from(context.case.blast.namespaces.len()).unwrap_or(u32::MAX);
     let numbers = (reached, context.policy.limits.max_namespaces);
     let limit = (Reason::MaxNamespacesExceeded, "maxNamespaces");
-    let found = whole(context, numbers, "namespaces in reach", limit);
+    let found = whole(context, numbers, "namespace", limit);
     found.into_iter().collect()
 }
 
@@ -183,17 +193,18 @@ pub(super) fn budgets(context: &LimitContext<'_>) -> Vec<Violation> {
         .collect()
 }
 
-/// Whoever reaches what is protected may break a budget that is not known.
+/// Fails closed if PodDisruptionBudgets cannot be listed: any fault on a protected group might
+/// violate one.
 fn untold_budgets(context: &LimitContext<'_>, why: &str) -> Option<Violation> {
     let reached = context.reached.first()?;
     Some(Violation {
         measured: "unknown".to_owned(),
         permitted: "what every PodDisruptionBudget permits".to_owned(),
         message: format!(
-            "whether a PodDisruptionBudget covers {} cannot be told: {why}",
+            "cannot determine whether a PodDisruptionBudget covers {}: {why}",
             reached.group
         ),
-        remedy: "it would be judged again once they can be listed".to_owned(),
+        remedy: "retry when PodDisruptionBudgets can be listed".to_owned(),
         group: Some(reached.impact.group),
         ..context.violation(Reason::BudgetExceeded, "respectBudgets")
     })
@@ -206,7 +217,8 @@ fn broken_budget(context: &LimitContext<'_>, impact: &BudgetImpact, budget: &Bud
         measured: lost.to_string(),
         permitted: allowed.to_string(),
         message: format!(
-            "{lost} is over the {allowed} that PodDisruptionBudget {name} permits in namespace {}",
+            "disrupting {} exceeds the limit of {allowed} set by PodDisruptionBudget {}/{name}",
+            quantity(lost, "pod"),
             budget.namespace
         ),
         ..context.violation(Reason::BudgetExceeded, "respectBudgets")
@@ -248,14 +260,14 @@ mod tests {
         let found = Fixture::new(10, 6).only(&json!({"maxSharePercent": 25}));
         assert_eq!(
             found.message,
-            "60 is over 25: 6 of 10 pods of StatefulSet shop/ledger"
+            "60% of StatefulSet shop/ledger (6 of 10 pods) exceeds the limit of 25%"
         );
         assert_eq!(
             (found.measured.as_str(), found.permitted.as_str()),
             ("60", "25")
         );
         assert_eq!(found.field, "spec.value");
-        assert_eq!(found.remedy, "20 or less would be allowed");
+        assert_eq!(found.remedy, "reduce the value to 20 or less");
     }
 
     #[test]
@@ -275,9 +287,9 @@ mod tests {
         let found = Fixture::new(3, 2).only(&json!({"minHealthy": 2}));
         assert_eq!(
             found.message,
-            "1 of 3 healthy pods of StatefulSet shop/ledger may be left, under 2"
+            "1 of 3 healthy pods of StatefulSet shop/ledger would remain in the worst case, below the minimum of 2"
         );
-        assert_eq!(found.remedy, "33 or less would be allowed");
+        assert_eq!(found.remedy, "reduce the value to 33 or less");
     }
 
     #[test]
@@ -286,7 +298,7 @@ mod tests {
         let found = Fixture::new(5, 3).only(&json!({"minHealthy": "60%"}));
         assert_eq!(found.permitted, "3");
         assert!(
-            found.message.ends_with("under 3 (60% of 5)"),
+            found.message.ends_with("below the minimum of 3 (60% of 5)"),
             "{}",
             found.message
         );
@@ -300,7 +312,7 @@ mod tests {
         let found = fixture.only(&json!({"minHealthy": 2}));
         assert_eq!(
             found.remedy,
-            "it would be judged again once 1 more of its pods are healthy"
+            "retry when at least 2 pods are healthy (1 more than now)"
         );
     }
 
@@ -312,17 +324,17 @@ mod tests {
         let found = fixture.only(&limits);
         assert_eq!(
             found.remedy,
-            "mode fixed with value \"2\" or less would be allowed"
+            "use mode fixed and set the value to \"2\" or less"
         );
         assert_eq!(found.field, "spec.mode");
         fixture.target().mode = Mode::Fixed(3);
-        assert_eq!(fixture.only(&limits).remedy, "2 or less would be allowed");
-        fixture.experiment.tool = Tool::Litmus;
-        fixture.target().mode = Mode::All;
         assert_eq!(
             fixture.only(&limits).remedy,
-            "2 of 3 or fewer would be allowed"
+            "reduce the value to 2 or less"
         );
+        fixture.experiment.tool = Tool::Litmus;
+        fixture.target().mode = Mode::All;
+        assert_eq!(fixture.only(&limits).remedy, "target at most 2 of 3 pods");
     }
 
     #[test]
@@ -330,11 +342,18 @@ mod tests {
         let mut fixture = Fixture::new(10, 6);
         fixture.fault().overlap = Overlap::AtMost(2);
         let limits = json!({"minHealthy": 6});
-        assert_eq!(fixture.only(&limits).remedy, "20 or less would be allowed");
+        assert_eq!(
+            fixture.only(&limits).remedy,
+            "reduce the value to 20 or less"
+        );
         fixture.fault().overlap = Overlap::Unbounded;
         let found = fixture.only(&limits);
         assert_eq!(found.field, "spec.duration");
-        assert!(found.remedy.contains("draws again"), "{}", found.remedy);
+        assert!(
+            found.remedy.contains("new pods are selected"),
+            "{}",
+            found.remedy
+        );
     }
 
     #[test]
@@ -342,7 +361,7 @@ mod tests {
         let found = Fixture::new(3, 2)
             .live(None)
             .only(&json!({"minHealthy": 2}));
-        let remedy = "it would be judged again once PodChaos chaos-testing/other has ended";
+        let remedy = "retry after PodChaos chaos-testing/other has ended";
         assert_eq!(found.remedy, remedy);
     }
 
@@ -361,7 +380,7 @@ mod tests {
         }
         assert_eq!(
             fixture.only(&json!({"maxPods": 5})).remedy,
-            "50 or less would be allowed"
+            "reduce the value to 50 or less"
         );
     }
 }

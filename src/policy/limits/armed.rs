@@ -1,4 +1,5 @@
-//! The limit on what waits for pods: because it matches nothing now, and so stays armed, or because it goes on by itself.
+//! The limit on faults that wait for pods, either because they match nothing now and stay armed, or
+//! because they repeat on their own.
 
 use super::database::quorum_decides;
 use super::reach::has_opted_in;
@@ -9,8 +10,8 @@ use crate::policy::remedy::Culprit;
 use crate::policy::spec::limits::{OptIn, OptInScope, Primary};
 use crate::policy::{Reason, Violation};
 
-/// An experiment that matches nothing now stays armed until it ends. One that goes on by itself finds whoever has no
-/// pods now.
+/// An experiment that matches nothing now stays armed until it ends. One that repeats on its own
+/// will also hit groups that have no pods now.
 pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
     let acts = |seen: &&Seen<'_>| seen.fault.lifetime != Lifetime::Never;
     let acting = context.faults.iter().filter(acts);
@@ -34,7 +35,7 @@ pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
         .collect()
 }
 
-/// What is spared could come into reach.
+/// Returns the violation for a protected group that could come into reach later.
 fn later(
     context: &LimitContext<'_>,
     seen: Seen<'_>,
@@ -43,15 +44,15 @@ fn later(
     let culprit = Culprit::of(context, &[seen.index]);
     let (message, remedy) = if seen.armed {
         (
-            format!("it matches no pod now, but could match pods of {group} while it waits"),
-            "a selection that matches pods now would be judged by them",
+            format!("it matches no pods now, but could match pods of {group} while it waits"),
+            "change the selector so that it matches existing pods",
         )
     } else {
         (
             format!(
-                "{group} has no pods now, but would be hit when it has: this goes on by itself"
+                "{group} has no pods now, but the experiment keeps running and would hit them once they exist"
             ),
-            "a selection that leaves them out would be judged by what it matches now",
+            "change the selector so that it excludes this workload",
         )
     };
     Violation {
@@ -63,9 +64,10 @@ fn later(
     }
 }
 
-/// Whether the policy permits no hit on some pod of the group: none at all, or none as long as nobody can tell what would
-/// be left beside it. Labels by which a tool selects are taken to stay as they are, but for those that follow a role from
-/// member to member. Where there are no pods yet, `labels` are those that they will have.
+/// Returns true if the group has a pod that the policy does not allow to be hit, either at all or
+/// while it is unknown which other pods would remain. Labels that a tool selects by are assumed not
+/// to change, except for role labels, which move between members. If there are no pods yet,
+/// `labels` are those that they will have.
 fn is_strict(
     context: &LimitContext<'_>,
     seen: Seen<'_>,
@@ -82,7 +84,8 @@ fn is_strict(
         .is_some_and(|it| !has_opted_in(context, group, &group.members, it) && !will_opt_in(it));
     let spared = limits.database.as_ref().zip(group.database.as_ref());
     let spared = spared.is_some_and(|(limits, database)| {
-        // Who waits for the label of a primary finds it on the next one, when nobody may be left to take over.
+        // A fault that waits for the primary's label hits the next primary, when no standby may be
+        // left to take over.
         let guarded = limits.primary == Primary::Never || seen.armed;
         guarded && !quorum_decides(limits, database)
     });
@@ -99,12 +102,12 @@ fn waits(context: &LimitContext<'_>) -> Violation {
 }
 
 fn endless(context: &LimitContext<'_>, seen: Seen<'_>) -> Violation {
-    let message = "it matches no pod now and stays armed without an end";
+    let message = "it matches no pods now and would wait for matching pods indefinitely";
     let (field, remedy) = match seen.fault.lifetime {
-        Lifetime::Forever => (&seen.fault.duration_field, "a duration would end it"),
+        Lifetime::Forever => (&seen.fault.duration_field, "set a duration"),
         Lifetime::Instant | Lifetime::For(_) | Lifetime::Never => (
             &seen.fault.field,
-            "a selection that matches pods now would be judged by them",
+            "change the selector so that it matches existing pods",
         ),
     };
     Violation {
@@ -124,7 +127,7 @@ mod tests {
     use super::*;
     use crate::policy::fixture::Fixture;
 
-    /// The fixture with a fault that matches nothing now.
+    /// Returns a fixture whose fault matches no pods now.
     fn armed(lifetime: Lifetime, addressable: &[GroupId]) -> Fixture {
         let mut fixture = Fixture::new(3, 0);
         fixture.blast.impacts.clear();
@@ -157,7 +160,7 @@ mod tests {
         let found = armed(Lifetime::Forever, &[]).only(&json!({}));
         assert_eq!(
             found.message,
-            "it matches no pod now and stays armed without an end"
+            "it matches no pods now and would wait for matching pods indefinitely"
         );
         assert_eq!(found.field, "spec.duration");
         armed(Lifetime::Instant, &[]).only(&json!({}));
@@ -173,10 +176,6 @@ mod tests {
             (found.reason, found.group),
             (Reason::NoTarget, Some(GroupId(0)))
         );
-        assert!(
-            found.message.contains("goes on by itself"),
-            "{}",
-            found.message
-        );
+        assert!(found.message.contains("keeps running"), "{}", found.message);
     }
 }

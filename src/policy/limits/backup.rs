@@ -1,4 +1,4 @@
-//! The limit on the backups that a database must have.
+//! The limits on the backups that a database must have.
 
 use std::time::Duration;
 
@@ -12,10 +12,11 @@ use crate::policy::spec::limits::{BackupRule, OnUnknown};
 use crate::policy::spec::values::Span;
 use crate::policy::{Enforcement, Reason, Violation};
 
-/// How far the clock of whoever wrote a time may be ahead of ours.
+/// Maximum clock skew by which a backup's timestamp may be in the future.
 const SKEW: SignedDuration = SignedDuration::from_mins(5);
 
-/// How long ago a backup finished; `None` where it says that it is yet to.
+/// Returns how long ago a backup finished, or `None` if the timestamp is further in the future than
+/// clock skew explains.
 pub(crate) fn age_of(finished: Timestamp, now: Timestamp) -> Option<Duration> {
     let age = now.duration_since(finished);
     (age >= -SKEW).then(|| Duration::try_from(age).unwrap_or_default())
@@ -33,7 +34,7 @@ fn age(at: At<'_>, rule: BackupRule) -> Option<Violation> {
     let (measured, message) = match &at.database.backup {
         Backup::Unknown(why) => {
             let message = format!(
-                "whether {} has a fresh backup cannot be told: {why}",
+                "cannot determine whether {} has a recent backup: {why}",
                 at.reached.group
             );
             return unknown(at, rule, message);
@@ -45,7 +46,7 @@ fn age(at: At<'_>, rule: BackupRule) -> Option<Violation> {
         Backup::At(finished) => {
             let Some(age) = age_of(*finished, at.context.case.now) else {
                 let message = format!(
-                    "the newest backup of {} says it finished at {finished}, which is yet to come",
+                    "the latest backup of {} has a completion time in the future ({finished})",
                     at.reached.group
                 );
                 return unknown(at, rule, message);
@@ -55,7 +56,7 @@ fn age(at: At<'_>, rule: BackupRule) -> Option<Violation> {
             }
             let age = format_duration(age);
             let message = format!(
-                "{age}, the age of the newest backup of {}, is over {permitted}; {}",
+                "the latest backup of {} is {age} old, which exceeds the limit of {permitted}; {}",
                 at.reached.group,
                 tested(at)
             );
@@ -66,16 +67,16 @@ fn age(at: At<'_>, rule: BackupRule) -> Option<Violation> {
         measured,
         permitted,
         message,
-        remedy: "it would be judged again after a backup".to_owned(),
+        remedy: "take a backup, then retry".to_owned(),
         ..at.violation(Reason::BackupStale, "database.backup.maxAge")
     })
 }
 
-/// Whether anything shows that backups can be restored. One that succeeded does not.
+/// Describes the evidence that backups can be restored. A successful backup alone is not evidence.
 fn tested(at: At<'_>) -> String {
     match at.database.restored {
-        Some(restored) => format!("its last restore that succeeded was at {restored}"),
-        None => "no restore of it is known, and a successful backup is not a tested one".to_owned(),
+        Some(restored) => format!("the last successful restore was at {restored}"),
+        None => "no restore has been recorded, so its backups are untested".to_owned(),
     }
 }
 
@@ -89,12 +90,12 @@ fn point_in_time(at: At<'_>, rule: BackupRule) -> Option<Violation> {
             measured: "false".to_owned(),
             permitted: "true".to_owned(),
             message: format!("{} cannot be restored to a point in time", at.reached.group),
-            remedy: "it would be allowed with point-in-time recovery".to_owned(),
+            remedy: "enable point-in-time recovery".to_owned(),
             ..at.violation(Reason::BackupStale, "database.backup.requirePointInTime")
         }),
         None => {
             let message = format!(
-                "whether {} can be restored to a point in time cannot be told",
+                "cannot determine whether {} can be restored to a point in time",
                 at.reached.group
             );
             unknown(at, rule, message)
@@ -136,11 +137,11 @@ mod tests {
         fixture.facts().backup = Backup::At("2026-11-20T07:59:59Z".parse().unwrap());
         assert_eq!(fixture.only(&limits).reason, Reason::BackupStale);
         let says = |fixture: &Fixture, what: &str| fixture.only(&limits).message.contains(what);
-        assert!(says(&fixture, "no restore of it is known"));
+        assert!(says(&fixture, "no restore has been recorded"));
         fixture.facts().restored = Some("2026-11-01T00:00:00Z".parse().unwrap());
         assert!(says(
             &fixture,
-            "its last restore that succeeded was at 2026-11-01T00:00:00Z"
+            "the last successful restore was at 2026-11-01T00:00:00Z"
         ));
         fixture.facts().backup = Backup::At("2026-11-20T08:00:00Z".parse().unwrap());
         fixture.keeps(&limits);
@@ -164,7 +165,7 @@ mod tests {
     #[test]
     fn what_follows_from_an_unknown_backup_is_for_the_policy_to_say() {
         let mut fixture = Fixture::database(3, 1);
-        fixture.facts().backup = Backup::Unknown("its status says nothing".to_owned());
+        fixture.facts().backup = Backup::Unknown("its status reports no backups".to_owned());
         let limits =
             |word: &str| json!({"database": {"backup": {"maxAge": "1h", "onUnknown": word}}});
         assert_eq!(fixture.only(&limits("Deny")).enforcement, Enforcement::Deny);

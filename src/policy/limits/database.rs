@@ -1,4 +1,4 @@
-//! Limits that hold for databases: the primary, quorum, state and lag.
+//! Database limits: primary, quorum, state and replication lag.
 
 use crate::calendar::format_duration;
 use crate::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
@@ -6,9 +6,10 @@ use crate::policy::context::{LimitContext, Reached};
 use crate::policy::remedy::{Culprit, Remedy};
 use crate::policy::spec::limits::{DatabaseLimits, DatabaseState, Primary, QuorumRule};
 use crate::policy::spec::values::Span;
+use crate::policy::violation::quantity;
 use crate::policy::{Reason, Violation};
 
-/// A database within reach, and what the policy says of databases.
+/// A reachable database and the policy's database limits.
 #[derive(Clone, Copy)]
 pub(super) struct At<'a> {
     pub(super) context: &'a LimitContext<'a>,
@@ -25,7 +26,7 @@ impl At<'_> {
         }
     }
 
-    /// A violation that goes away with another selection.
+    /// Returns a violation that can be resolved by changing the selector.
     fn selected(&self, reason: Reason, limit: &str) -> Violation {
         let culprit = Culprit::of(self.context, &self.reached.impact.faults);
         Violation {
@@ -35,7 +36,7 @@ impl At<'_> {
     }
 }
 
-/// Asks `check` of every database within reach.
+/// Runs `check` on every reachable database.
 pub(super) fn each(
     context: &LimitContext<'_>,
     check: fn(At<'_>) -> Option<Violation>,
@@ -57,7 +58,7 @@ pub(super) fn each(
 pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
     each(context, |at| match at.limits.primary {
         Primary::Never => is_at_risk(at).then(|| never(at)),
-        // A live experiment may take the primary while this one takes its last standby.
+        // A live experiment may hit the primary while this one hits the last standby.
         Primary::WithHealthyStandby => {
             let together = at.reached.impact.standbys_left.is_some();
             (together || is_at_risk(at)).then(|| standbys(at)).flatten()
@@ -65,15 +66,15 @@ pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
     })
 }
 
-/// Whether a member that may be writing can be hit.
+/// Returns true if a member that may be the primary can be hit.
 fn is_at_risk(at: At<'_>) -> bool {
     let known = matches!(at.database.writer, Writer::Known(_));
     let undecided = !known && !quorum_decides(at.limits, at.database);
     at.reached.impact.primary || (undecided && at.reached.impact.candidates > 0)
 }
 
-/// Where every member may be the writer, a majority decides in the primary's place, unless the
-/// policy ignores quorum.
+/// Returns true if quorum is checked instead of the primary: every member may accept writes, and
+/// the policy does not ignore quorum.
 pub(super) fn quorum_decides(limits: &DatabaseLimits, database: &Database) -> bool {
     match (&database.writer, database.quorum) {
         (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => {
@@ -90,19 +91,19 @@ fn never(at: At<'_>) -> Violation {
     };
     let message = match (&at.database.writer, &at.database.doubt) {
         (Writer::Known(_), _) if at.database.standbys.is_empty() => format!(
-            "{measured}, the primary of {}, can be hit, and nothing would take over",
+            "the experiment can hit {measured}, the primary of {}, and there is no standby to take over",
             at.reached.group
         ),
         (Writer::Known(_), _) => format!(
-            "{measured}, the primary of {}, can be hit",
+            "the experiment can hit {measured}, the primary of {}",
             at.reached.group
         ),
         (Writer::Any { .. } | Writer::Untold { .. }, None) => format!(
-            "nothing tells the primary of {}, so that it can be hit",
+            "the primary of {} is unknown, so the experiment could hit it",
             at.reached.group
         ),
         (Writer::Any { .. } | Writer::Untold { .. }, Some(doubt)) => format!(
-            "any member of {} may be the primary, so that it can be hit: {doubt}",
+            "any member of {} may be the primary, so the experiment could hit it: {doubt}",
             at.reached.group
         ),
     };
@@ -122,7 +123,7 @@ fn names(at: At<'_>, pods: &[PodId]) -> String {
     names.collect::<Vec<_>>().join(" or ")
 }
 
-/// How to select replicas: by the label whose value only they have.
+/// Returns advice on how to select only replicas, by a label value that only they have if possible.
 fn only_replicas(at: At<'_>) -> String {
     let Writer::Known(writers) = &at.database.writer else {
         return tell_primary(at);
@@ -130,7 +131,7 @@ fn only_replicas(at: At<'_>) -> String {
     let culprit = Culprit::of(at.context, &at.reached.impact.faults);
     if culprit.is_some_and(|it| it.is_felt_around(at.context)) {
         return format!(
-            "everything on the nodes of its pods feels it: select only pods on nodes without {}",
+            "this fault affects every pod on the selected nodes; target only nodes that do not run {}",
             names(at, writers)
         );
     }
@@ -140,25 +141,27 @@ fn only_replicas(at: At<'_>) -> String {
     let replicas: Vec<PodId> = members.filter(|id| !writers.contains(id)).collect();
     match telling_label(&pods(writers), &pods(&replicas)) {
         Some((key, value)) => {
-            format!("select only replicas, for example by the label {key}: {value}")
+            format!("select only replicas, for example with the label {key}: {value}")
         }
-        None if replicas.is_empty() => "it has no replica to select instead".to_owned(),
-        None => "select only replicas, for example by their names".to_owned(),
+        None if replicas.is_empty() => "the database has no replica to select instead".to_owned(),
+        None => "select only replicas, for example by name".to_owned(),
     }
 }
 
-/// How its owner tells the primary of a database that no operator runs.
+/// Returns advice on how to identify the primary of a database that is not managed by an operator.
 fn tell_primary(at: At<'_>) -> String {
     let plain = ["", "apps"].contains(&at.reached.group.api_group.as_str());
     match at.database.writer {
         Writer::Untold { .. } if plain => {
-            format!("the annotation {ROLE_LABEL} can name the label that tells it")
+            format!(
+                "set the annotation {ROLE_LABEL} on the workload to the label that identifies its primary"
+            )
         }
         Writer::Untold { .. } | Writer::Any { .. } | Writer::Known(_) => String::new(),
     }
 }
 
-/// A label that says the role: every replica has the value, and no writer has.
+/// Finds a role label whose value every replica has and no primary has.
 fn telling_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a str, &'a str)> {
     const ROLES: [&str; 4] = ["role", "component", "primary", "master"];
     let (first, others) = replicas.split_first()?;
@@ -171,7 +174,8 @@ fn telling_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a s
                 .all(|pod| pod.labels.get(key) != Some(*value))
     };
     let mut told: Vec<_> = first.labels.iter().filter(tells).collect();
-    // Prefixed keys belong to the operator; plain ones are often kept for old versions only.
+    // Prefixed keys belong to the operator; unprefixed ones often exist only for backward
+    // compatibility.
     told.sort_by_key(|(key, _)| !key.contains('/'));
     told.first().copied()
 }
@@ -183,14 +187,16 @@ fn standbys(at: At<'_>) -> Option<Violation> {
         measured: left.to_string(),
         permitted: least.to_string(),
         message: format!(
-            "the primary of {} can be hit with {left} healthy standbys left, under {least}",
-            at.reached.group
+            "the experiment can hit the primary of {} with {} left, below the minimum of {least}",
+            at.reached.group,
+            quantity(left, "healthy standby")
         ),
         ..beside_primary(at)
     })
 }
 
-/// What would leave enough to take over. Where another experiment takes the primary, this one selects replicas already.
+/// Returns a `StandbysTooFew` violation with its remedy. If another experiment hits the primary,
+/// this one already selects only replicas, so the remedy is to wait.
 fn beside_primary(at: At<'_>) -> Violation {
     let (reason, limit) = (Reason::StandbysTooFew, "database.minStandbys");
     let other = at.context.once_another_ends(at.reached.impact.group);
@@ -232,7 +238,7 @@ fn quorum_lost(at: At<'_>) -> Violation {
         measured: impact.remaining.to_string(),
         permitted: needs.to_string(),
         message: format!(
-            "{} of {} healthy members of {} may be left, under the {needs} it needs to serve",
+            "{} of {} healthy members of {} would remain in the worst case, below its quorum of {needs}",
             impact.remaining, impact.healthy, at.reached.group
         ),
         field: remedy.field,
@@ -254,23 +260,20 @@ pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
             .or_else(|| at.database.busy.clone())
             .or(paused)?;
         Some(Violation {
-            message: format!(
-                "{} is not in a state to be disturbed: {why}",
-                at.reached.group
-            ),
+            message: format!("{} is not healthy and idle: {why}", at.reached.group),
             measured: why,
             permitted: "Healthy".to_owned(),
-            remedy: "it would be judged again once the database is healthy and idle".to_owned(),
+            remedy: "retry when the database is healthy and idle".to_owned(),
             ..at.violation(Reason::DatabaseUnhealthy, "database.state")
         })
     })
 }
 
-/// What helps against replicas that lag behind.
-const CAUGHT_UP: &str = "it would be judged again once they have caught up";
+/// Remedy for replication lag that is too high.
+const CAUGHT_UP: &str = "retry when the replicas have caught up";
 
-/// What helps where nothing tells whether they do.
-const UNTOLD: &str = "an Exemption that permits ReplicationLagExceeded would allow it";
+/// Remedy for unknown replication lag.
+const UNTOLD: &str = "create an Exemption that permits ReplicationLagExceeded";
 
 pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
     each(context, |at| {
@@ -280,12 +283,15 @@ pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
             Some(lag) if lag <= limit => return None,
             Some(lag) => {
                 let lag = format_duration(lag);
-                let message = format!("{lag} behind is over {permitted} in {}", at.reached.group);
+                let message = format!(
+                    "the replication lag of {} is {lag}, which exceeds the limit of {permitted}",
+                    at.reached.group
+                );
                 (lag, message, CAUGHT_UP)
             }
             None => {
                 let message = format!(
-                    "how far the replicas of {} lag behind cannot be told, and {permitted} is permitted",
+                    "the replication lag of {} is unknown and may exceed the limit of {permitted}",
                     at.reached.group
                 );
                 ("unknown".to_owned(), message, UNTOLD)
@@ -324,12 +330,12 @@ mod tests {
         assert_eq!(found.reason, Reason::PrimaryAtRisk);
         assert_eq!(
             found.message,
-            "ledger-0, the primary of StatefulSet shop/ledger, can be hit"
+            "the experiment can hit ledger-0, the primary of StatefulSet shop/ledger"
         );
         assert_eq!(found.field, "spec.selector");
         assert_eq!(
             found.remedy,
-            "select only replicas, for example by the label cnpg.io/instanceRole: replica"
+            "select only replicas, for example with the label cnpg.io/instanceRole: replica"
         );
         hits_primary(2).keeps(&json!({}));
     }
@@ -342,7 +348,7 @@ mod tests {
         assert!(
             found
                 .remedy
-                .ends_with("select only pods on nodes without ledger-0"),
+                .ends_with("target only nodes that do not run ledger-0"),
             "{}",
             found.remedy
         );
@@ -380,10 +386,10 @@ mod tests {
         together(1).keeps(&limits);
         let found = together(0).live(None).only(&limits);
         assert_eq!(found.reason, Reason::StandbysTooFew);
-        // It selects only replicas already.
+        // The experiment already selects only replicas.
         assert_eq!(
             found.remedy,
-            "it would be judged again once PodChaos chaos-testing/other has ended"
+            "retry after PodChaos chaos-testing/other has ended"
         );
     }
 
@@ -397,7 +403,7 @@ mod tests {
         assert_eq!(found.reason, Reason::PrimaryAtRisk);
         fixture.facts().quorum = Quorum::None;
         fixture.only(&json!({"database": {}}));
-        // Only pods beside its members can be hit, and nobody writes to these.
+        // Only pods that are not members can be hit, and those take no writes.
         fixture.impact().candidates = 0;
         fixture.keeps(&json!({"database": {}}));
     }
@@ -413,7 +419,7 @@ mod tests {
             (found.measured.as_str(), found.permitted.as_str()),
             ("1", "2")
         );
-        assert_eq!(found.remedy, "33 or less would be allowed");
+        assert_eq!(found.remedy, "reduce the value to 33 or less");
         fixture.impact().quorum_kept = Some(true);
         fixture.keeps(&json!({"database": {}}));
         fixture.impact().quorum_kept = Some(false);
@@ -427,7 +433,7 @@ mod tests {
         Fixture::database(3, 1).keeps(&healthy);
         let changes: [fn(&mut Database); 3] = [
             |database| database.unhealthy = Some("1 of 3 members is ready".to_owned()),
-            |database| database.busy = Some("a backup runs".to_owned()),
+            |database| database.busy = Some("a backup is running".to_owned()),
             |database| database.paused = true,
         ];
         for change in changes {

@@ -1,4 +1,4 @@
-//! The limit on how strong a fault may be, in each of its ways.
+//! Limits on the intensity of a fault.
 
 use std::fmt;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use crate::policy::context::LimitContext;
 use crate::policy::spec::limits::IntensityLimits;
 use crate::policy::{Reason, Violation};
 
-/// How much of something; compared with others of its kind alone.
+/// An intensity value. Only values of the same variant are compared.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Amount {
     Percent(u32),
@@ -25,14 +25,14 @@ impl fmt::Display for Amount {
     }
 }
 
-/// One way in which a fault can be strong.
+/// One dimension of intensity.
 struct Strength {
     limit: &'static str,
-    /// The actions that are always strong in this way, so that silence is no excuse.
+    /// Actions that always have this dimension, so a missing value is a violation.
     actions: &'static [Action],
-    /// What the fault says.
+    /// Returns the value of a fault.
     measured: fn(&Intensity) -> Option<Amount>,
-    /// What the policy permits.
+    /// Returns the limit of a policy.
     permitted: fn(&IntensityLimits) -> Option<Amount>,
 }
 
@@ -93,11 +93,12 @@ fn too_strong(
         Some(amount) if amount <= permitted => return None,
         Some(amount) => (
             amount.to_string(),
-            format!("{action} of {amount} is over {permitted}"),
+            format!("{action} of {amount} exceeds the limit of {permitted}"),
         ),
         None if strength.actions.contains(&fault.action) => {
-            let message =
-                format!("how strong {action} is cannot be told, and {permitted} is permitted");
+            let message = format!(
+                "the intensity of {action} is unknown and may exceed the limit of {permitted}"
+            );
             ("unknown".to_owned(), message)
         }
         None => return None,
@@ -105,7 +106,7 @@ fn too_strong(
     Some(Violation {
         measured,
         message,
-        remedy: format!("{permitted} or less would be allowed"),
+        remedy: format!("set the intensity to {permitted} or less"),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
         ..context.violation(Reason::IntensityExceeded, strength.limit)

@@ -1,4 +1,4 @@
-//! The built-in limits, in one table: a new limit is one line here and one function.
+//! The table of built-in limits. A new limit needs one line here and one function.
 
 mod amount;
 mod armed;
@@ -17,18 +17,18 @@ use std::fmt;
 use super::context::LimitContext;
 use super::{Policy, Violation};
 
-/// The names of the built-in limits, as policies spell them.
+/// Returns the names of the built-in limits, as written in policies.
 pub fn limit_names() -> impl Iterator<Item = &'static str> {
     LIMITS.iter().map(|limit| limit.name)
 }
 
 /// A built-in limit.
 pub(super) struct Limit {
-    /// As the policy spells it.
+    /// Name of the limit, as written in policies.
     pub(super) name: &'static str,
-    /// Whether a policy sets it: of one that does not, nothing is a violation.
+    /// Returns true if a policy sets the limit. An unset limit has no violations.
     pub(super) is_set: fn(&Policy) -> bool,
-    /// Every violation of it.
+    /// Returns all violations of the limit.
     pub(super) check: fn(&LimitContext<'_>) -> Vec<Violation>,
 }
 
@@ -38,19 +38,19 @@ impl fmt::Debug for Limit {
     }
 }
 
-/// The limits that a policy sets.
+/// Returns the limits that a policy sets.
 pub(super) fn set_by(policy: &Policy) -> Vec<&'static Limit> {
     LIMITS.iter().filter(|it| (it.is_set)(policy)).collect()
 }
 
-/// Whether a policy limits databases at all.
+/// Returns true if a policy has database limits.
 fn databases(policy: &Policy) -> bool {
     policy.limits.database.is_some()
 }
 
 macro_rules! limits {
     ($($name:literal => $check:path, $is_set:expr;)+) => {
-        /// Every built-in limit.
+        /// All built-in limits.
         pub(super) const LIMITS: &[Limit] =
             &[$(Limit { name: $name, is_set: $is_set, check: $check },)+];
     };

@@ -1,4 +1,4 @@
-//! Limits on what may be reached at all, by whom, and with what.
+//! Limits on which pods may be reached, by which users, and with which actions and effects.
 
 use crate::fault::{Action, Effect};
 use crate::inventory::{Group, PodId};
@@ -10,20 +10,21 @@ use crate::policy::spec::values::{ActionName, EffectName};
 use crate::policy::{Reason, Violation};
 use crate::selector::Labelled;
 
-/// What would be accepted in place of a program of which nothing can be told.
-const UNDERSTOOD: &str = "a chaos object that selects pods would be judged by them";
+/// Remedy for arbitrary code whose effect is unknown.
+const UNDERSTOOD: &str =
+    "use a chaos object that selects pods, so that its blast radius can be computed";
 
-/// What cannot be resolved is over every limit, whoever's pods it may hit.
+/// An unresolvable target exceeds every limit of every policy, because it may hit any pod.
 pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
     let unknown = context.case.blast.unknown.iter();
     let violation = |it: &crate::blast::Unknown| {
         let fault = it.fault;
         let fault = fault.and_then(|fault| context.case.experiment.faults.get(fault));
-        // Whoever runs a program of his own can say the same in an object that is understood.
+        // Custom code can usually be replaced by a chaos object that firebreak understands.
         let is_program = fault.is_some_and(|fault| fault.action == Action::ArbitraryCode);
         let remedy = if is_program { UNDERSTOOD } else { "" };
         Violation {
-            message: format!("{}, so that it is over every limit", it.what),
+            message: format!("the blast radius is unknown: {}", it.what),
             measured: it.what.clone(),
             permitted: "a target that can be resolved".to_owned(),
             field: fault.map(|it| it.field.clone()).unwrap_or_default(),
@@ -34,7 +35,7 @@ pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
     unknown.map(violation).collect()
 }
 
-/// A violation about what is selected: it helps only to select something else.
+/// Completes a violation that only a different selector can resolve.
 fn selected(context: &LimitContext<'_>, reached: Reached<'_>, violation: Violation) -> Violation {
     let culprit = Culprit::of(context, &reached.impact.faults);
     Violation {
@@ -54,10 +55,10 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: hit.to_string(),
             permitted: "0".to_owned(),
             message: format!(
-                "{place} is protected, no chaos may reach it, and {hit} of its pods can be hit"
+                "{place} is protected from all chaos, but the experiment can hit {hit} of its pods"
             ),
             remedy: format!(
-                "a selection without pods of namespace {} would be allowed",
+                "change the target so that it excludes namespace {}",
                 reached.group.namespace
             ),
             ..context.violation(Reason::ProtectedTarget, "protected")
@@ -80,9 +81,9 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
     let violation = |reached: &Reached<'_>| {
         let bearer = match opt_in.scope {
             OptInScope::Namespace => format!("namespace {}", reached.group.namespace),
-            OptInScope::Pod => "every pod of it that can be hit".to_owned(),
+            OptInScope::Pod => "every pod that can be hit".to_owned(),
             OptInScope::Either => format!(
-                "namespace {}, or every pod of it that can be hit,",
+                "namespace {} or to every pod that can be hit",
                 reached.group.namespace
             ),
         };
@@ -90,7 +91,7 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: format!("no label {label}"),
             permitted: label.clone(),
             message: format!("{} has not opted in to chaos", reached.group),
-            remedy: format!("it would be allowed if {bearer} had the label {label}"),
+            remedy: format!("add the label {label} to {bearer}"),
             ..context.violation(Reason::OptInMissing, "optIn")
         };
         selected(context, *reached, violation)
@@ -98,7 +99,8 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
     refused.map(violation).collect()
 }
 
-/// Whether the namespace, or every one of these pods, bears the label.
+/// Returns true if the namespace or all of these pods have the opt-in label, depending on the
+/// scope.
 pub(super) fn has_opted_in(
     context: &LimitContext<'_>,
     group: &Group,
@@ -127,12 +129,13 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     }
     let reason = Reason::AccountDenied;
-    let permitted = either(&accounts.allow.join(" or "), "a request of ", reason);
-    // Who wrote what this is made of is not known any more, and may never have been held against this policy.
+    let permitted = either(&accounts.allow.join(" or "), "send the request as ", reason);
+    // The author of the parent is no longer known, and may never have been checked against this
+    // policy.
     let maker = context.maker().filter(|_| !user.name.is_empty());
     let listed = maker.map(|maker| {
         format!(
-            "this is made of {maker}, and would be allowed if accounts.allow listed {} too",
+            "this object is created for {maker} by {}; add that user to accounts.allow",
             user.name
         )
     });
@@ -140,18 +143,21 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
     vec![Violation {
         measured: user.name.clone(),
         permitted: accounts.allow.join(", "),
-        message: format!("{:?} may not start chaos here", user.name),
+        message: format!(
+            "user {:?} is not allowed to start chaos on these pods",
+            user.name
+        ),
         remedy: remedies.join("; "),
         ..context.violation(reason, "accounts")
     }]
 }
 
-/// What a policy permits would be allowed; where that is nothing, an Exemption would.
+/// Returns advice to use one of the permitted values, or an Exemption if the policy permits none.
 fn either(permitted: &str, before: &str, reason: Reason) -> String {
     if permitted.is_empty() {
-        return format!("an Exemption that permits {} would allow it", reason.name());
+        return format!("create an Exemption that permits {}", reason.name());
     }
-    format!("{before}{permitted} would be allowed")
+    format!("{before}{permitted}")
 }
 
 pub(super) fn actions(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -163,9 +169,13 @@ pub(super) fn actions(context: &LimitContext<'_>) -> Vec<Violation> {
     let violation = |seen: &Seen<'_>| Violation {
         measured: seen.fault.action.name().to_owned(),
         permitted: permitted(actions),
-        message: format!("{} is not permitted", seen.fault.action.name()),
+        message: format!("action {} is not allowed", seen.fault.action.name()),
         field: seen.fault.field.clone(),
-        remedy: either(&permitted(actions), "", Reason::ActionDenied),
+        remedy: either(
+            &permitted(actions),
+            "use an allowed action: ",
+            Reason::ActionDenied,
+        ),
         ..context.violation(Reason::ActionDenied, "actions")
     };
     refused.map(violation).collect()
@@ -200,23 +210,29 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
         Some(Violation {
             measured: effect.to_owned(),
             permitted: join(permitted),
-            message: format!("{effect}, the effect of {action}, is not permitted"),
+            message: format!("{action} has the effect {effect}, which is not allowed"),
             field: seen.fault.field.clone(),
-            remedy: either(&join(permitted), "a fault that is ", Reason::EffectDenied),
+            remedy: either(
+                &join(permitted),
+                "use a fault with an allowed effect: ",
+                Reason::EffectDenied,
+            ),
             ..context.violation(Reason::EffectDenied, "effects")
         })
     };
     context.faults.iter().filter_map(violation).collect()
 }
 
-/// What may damage the data of a database takes an Exemption, with its reason and its end, whatever the policy lists.
+/// A fault that can corrupt a database always requires an Exemption, with its reason and expiry,
+/// even if the policy lists the effect.
 fn damage(context: &LimitContext<'_>, seen: &Seen<'_>) -> Option<Violation> {
     if seen.fault.effect != Effect::Corrupting {
         return None;
     }
     let now = context.reached.iter();
     let now = now.filter(|it| it.impact.faults.contains(&seen.index));
-    // Databases without pods are among these; any other workload without pods is none.
+    // `addressable` includes databases without pods. Other workloads without pods are not
+    // databases.
     let later = context.addressable.iter();
     let later = later.filter(|(fault, _)| *fault == seen.index);
     let mut all = now
@@ -228,10 +244,10 @@ fn damage(context: &LimitContext<'_>, seen: &Seen<'_>) -> Option<Violation> {
         measured: effect.to_owned(),
         permitted: "an Exemption".to_owned(),
         message: format!(
-            "{effect}, the effect of {action}, is permitted on no database, and {database} is one"
+            "{action} has the effect {effect}, which no policy can allow on a database such as {database}"
         ),
         field: seen.fault.field.clone(),
-        remedy: "an Exemption that permits EffectDenied would allow it".to_owned(),
+        remedy: "create an Exemption that permits EffectDenied".to_owned(),
         ..context.violation(Reason::EffectDenied, "effects")
     })
 }
@@ -253,7 +269,7 @@ mod tests {
         assert_eq!(found.reason, Reason::ProtectedTarget);
         assert_eq!(
             found.remedy,
-            "a selection without pods of namespace shop would be allowed"
+            "change the target so that it excludes namespace shop"
         );
     }
 
@@ -270,7 +286,9 @@ mod tests {
         let some_pods = fixture.only(&limits("role", "replica", "Either"));
         assert_eq!(some_pods.reason, Reason::OptInMissing);
         assert!(
-            some_pods.remedy.ends_with("had the label role=replica"),
+            some_pods.remedy.ends_with(
+                "add the label role=replica to namespace shop or to every pod that can be hit"
+            ),
             "{}",
             some_pods.remedy
         );
@@ -283,7 +301,7 @@ mod tests {
         fixture.request.user.name = "adam".to_owned();
         assert_eq!(
             fixture.only(&limits).message,
-            "\"adam\" may not start chaos here"
+            "user \"adam\" is not allowed to start chaos on these pods"
         );
         fixture.request.user.groups.push("sre".to_owned());
         fixture.keeps(&limits);
@@ -302,7 +320,7 @@ mod tests {
         for (user, told) in [(tool, true), ("adam", false)] {
             fixture.request.user.name = user.to_owned();
             let remedy = fixture.only(&limits).remedy;
-            assert!(remedy.starts_with("a request of group:sre would be allowed"));
+            assert!(remedy.starts_with("send the request as group:sre"));
             assert_eq!(remedy.contains("Schedule db/nightly"), told, "{remedy}");
             assert_eq!(remedy.contains(user), told, "{remedy}");
         }
@@ -317,7 +335,7 @@ mod tests {
         ];
         for (limits, reason) in nothing {
             let remedy = Fixture::new(3, 1).only(&limits).remedy;
-            let expected = format!("an Exemption that permits {reason} would allow it");
+            let expected = format!("create an Exemption that permits {reason}");
             assert_eq!(remedy, expected, "{limits}");
         }
     }
@@ -329,7 +347,7 @@ mod tests {
         fixture.keeps(&json!({"actions": {"deny": ["KernelFault"]}}));
         fixture.fault().action = Action::KernelFault;
         let found = fixture.only(&json!({"actions": {"allow": ["PodFailure"]}}));
-        assert_eq!(found.remedy, "PodFailure would be allowed");
+        assert_eq!(found.remedy, "use an allowed action: PodFailure");
         let found = fixture.only(&json!({"actions": {"deny": ["KernelFault"]}}));
         assert_eq!(found.permitted, "any but KernelFault");
     }
@@ -355,10 +373,10 @@ mod tests {
         assert_eq!(found.reason, Reason::EffectDenied);
         assert_eq!(
             found.message,
-            "Corrupting, the effect of PodFailure, is permitted on no database, \
-             and StatefulSet shop/ledger is one"
+            "PodFailure has the effect Corrupting, which no policy can allow on a database such \
+             as StatefulSet shop/ledger"
         );
-        // Another fault of the experiment is what hits it.
+        // A different fault of the experiment hits the database.
         fixture.impact().faults.clear();
         fixture.keeps(&limits);
     }
@@ -393,7 +411,7 @@ mod tests {
         assert_eq!(found.reason, Reason::Unresolvable);
         assert_eq!(
             found.message,
-            "a disk of the cloud is detached, so that it is over every limit"
+            "the blast radius is unknown: a disk of the cloud is detached"
         );
         assert_eq!(found.remedy, "");
     }

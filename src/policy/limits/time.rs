@@ -1,4 +1,4 @@
-//! Limits on how long, how often and how many together.
+//! Limits on duration, frequency and concurrency.
 
 use std::time::Duration;
 
@@ -26,11 +26,11 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: live.to_string(),
             permitted: limit.to_string(),
             message: format!(
-                "{live} experiments at once on {} is over {limit}: {} may be live already",
+                "{live} concurrent experiments on {} exceed the limit of {limit}; {} may already be running",
                 reached.group,
                 others.join(", ")
             ),
-            remedy: "it would be judged again once they have ended".to_owned(),
+            remedy: "retry after the other experiments have ended".to_owned(),
             group: Some(reached.impact.group),
             ..context.violation(Reason::ConcurrencyExceeded, "maxConcurrent")
         })
@@ -38,8 +38,8 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
     crowded.collect()
 }
 
-/// How much sooner than its rhythm says an experiment may follow another that is over: objects tell whole seconds, and
-/// whoever makes them is not on the dot.
+/// Tolerance on `minInterval` after an experiment that has ended: Kubernetes timestamps have a
+/// resolution of one second, and controllers do not create objects exactly on time.
 const SLACK: Duration = Duration::from_secs(5);
 
 pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -50,12 +50,15 @@ pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
     let own = schedule.filter(|schedule| schedule.shortest_gap < limit);
     let own = own.map(|schedule| Violation {
         message: format!(
-            "{} between two of its runs is under {}",
+            "the interval of {} between runs is below the minimum of {}",
             format_duration(schedule.shortest_gap),
             format_duration(limit)
         ),
         field: schedule.field.clone(),
-        remedy: format!("{} or more would be allowed", format_duration(limit)),
+        remedy: format!(
+            "increase the interval to {} or more",
+            format_duration(limit)
+        ),
         ..interval(context, &format_duration(schedule.shortest_gap), limit)
     });
     let mut all: Vec<Violation> = own.into_iter().collect();
@@ -74,14 +77,14 @@ fn interval(context: &LimitContext<'_>, measured: &str, limit: Duration) -> Viol
     }
 }
 
-/// Other experiments on the group that began too shortly before this one.
+/// Returns a violation for each live experiment on the group that started too recently.
 fn follows(context: &LimitContext<'_>, reached: Reached<'_>, limit: Duration) -> Vec<Violation> {
     let others = context.others(reached.impact.group);
     let recent = others.filter_map(|other| {
         let since = other
             .started
             .map(|start| context.case.now.duration_since(start));
-        // A start in the future is as recent as can be.
+        // A start time in the future counts as now.
         let since = since.map(|since| Duration::try_from(since).unwrap_or_default());
         if since.is_some_and(|since| since >= limit) {
             return None;
@@ -91,8 +94,9 @@ fn follows(context: &LimitContext<'_>, reached: Reached<'_>, limit: Duration) ->
     recent.collect()
 }
 
-/// The last experiment that struck the group and is over, where that was too shortly before this one. Each run of a
-/// schedule is judged when it is made. Nobody is kept from deleting a pod by what is over: it may be to mend that.
+/// Returns a violation if the last finished experiment on the group hit it too recently. Schedules
+/// are skipped, because each run is judged when it is created. Undeclared requests such as pod
+/// deletions are skipped too, because they may be repairing the damage.
 fn comes_after(
     context: &LimitContext<'_>,
     reached: Reached<'_>,
@@ -110,15 +114,16 @@ fn comes_after(
     let is_recent = |past: &&Past| since(past).saturating_add(SLACK) < limit;
     let recent = inventory.past().iter().take_while(is_recent);
     let mut here = recent.filter(|it| blast::reaches(it, reached.impact.group, inventory));
-    // What is promised until its victims are back still counts as live.
+    // An experiment whose reservation lasts until its pods have recovered still counts as live.
     let last =
         here.find(|it| !is_kin(context, it) && !inventory.is_live(&it.was.experiment.object))?;
     let since = Some(since(last));
     Some(too_soon(context, (reached, &last.was), since, limit))
 }
 
-/// Whether an experiment that is over is this one, which goes on, or one of those that the same schedule or workflow
-/// makes: how far these are apart was judged with that. What is not there yet has made nothing, whatever others say.
+/// Returns true if a finished experiment is this same one being continued, or has the same parent
+/// schedule or workflow, whose intervals were judged with the parent. An object that does not exist
+/// yet has no children, even if other objects name it as their parent.
 fn is_kin(context: &LimitContext<'_>, past: &Past) -> bool {
     let own = &context.case.experiment.object;
     let inventory = context.inventory();
@@ -127,7 +132,7 @@ fn is_kin(context: &LimitContext<'_>, past: &Past) -> bool {
     let other = past.maker.as_ref().map(outermost);
     let made_alike = maker.is_some() && other == maker;
     let made_by_own = other == Some(own) && inventory.has_seen(own);
-    // An engine of Litmus that is set going once more does all of it again.
+    // A restarted Litmus ChaosEngine runs all of its experiments again.
     let anew = own.kind == "ChaosEngine" && context.case.request.old_object.is_some();
     past.was.experiment.object == *own && !anew || made_by_own || made_alike
 }
@@ -140,10 +145,10 @@ fn too_soon(
 ) -> Violation {
     let measured = since.map_or_else(|| "an unknown time".to_owned(), format_duration);
     let left = since.map(|since| format_duration(limit.saturating_sub(since)));
-    let remedy = left.map(|left| format!("it would be judged again in {left}"));
+    let remedy = left.map(|left| format!("retry in {left}"));
     Violation {
         message: format!(
-            "{measured} after {} began on {} is under {}",
+            "{} started on {} {measured} ago, but the minimum interval is {}",
             other.experiment.object,
             reached.group,
             format_duration(limit)
@@ -154,7 +159,7 @@ fn too_soon(
     }
 }
 
-/// Whether a policy bounds the duration of any action.
+/// Returns true if a policy limits the duration of any action.
 pub(super) fn bounds_durations(policy: &Policy) -> bool {
     policy.limits.max_duration.is_some() || !policy.limits.max_durations.is_empty()
 }
@@ -167,14 +172,14 @@ pub(super) fn max_duration(context: &LimitContext<'_>) -> Vec<Violation> {
     over.collect()
 }
 
-/// Where the bound on the duration of an action is written.
+/// The limit that a maximum duration comes from.
 #[derive(Clone, Copy)]
 enum Bound {
     General,
     Own,
 }
 
-/// The smaller bound on the duration of an action, and the limit it comes from.
+/// Returns the smaller of the duration limits for an action, and its source.
 fn bound(context: &LimitContext<'_>, action: Action) -> Option<(Bound, Duration)> {
     let limits = &context.policy.limits;
     let general = limits.max_duration.map(|span| (Bound::General, span.0));
@@ -200,8 +205,8 @@ fn too_long(
     };
     let permitted = format_duration(bound);
     let message = match &measured {
-        Some(lasts) => format!("{action} for {lasts} is over {permitted}"),
-        None => format!("nothing ends {action}, which may last {permitted} at most"),
+        Some(lasts) => format!("{action} lasts {lasts}, which exceeds the limit of {permitted}"),
+        None => format!("{action} never ends, but the maximum duration is {permitted}"),
     };
     let limit = match limit {
         Bound::General => "maxDuration".to_owned(),
@@ -210,7 +215,7 @@ fn too_long(
     Some(Violation {
         measured: measured.unwrap_or_else(|| "no end".to_owned()),
         message,
-        remedy: format!("{permitted} or less would be allowed"),
+        remedy: format!("set the duration to {permitted} or less"),
         permitted,
         field: match seen.fault.duration_field.as_str() {
             "" => seen.fault.field.clone(),
@@ -235,17 +240,20 @@ mod tests {
         fixture.keeps(&limits);
         fixture.fault().lifetime = Lifetime::For(Duration::from_secs(301));
         let found = fixture.only(&limits);
-        assert_eq!(found.message, "PodFailure for 5m1s is over 5m");
+        assert_eq!(
+            found.message,
+            "PodFailure lasts 5m1s, which exceeds the limit of 5m"
+        );
         assert_eq!(found.limit, "maxDurations.PodFailure");
         assert_eq!(
             (found.field.as_str(), found.remedy.as_str()),
-            ("spec.duration", "5m or less would be allowed")
+            ("spec.duration", "set the duration to 5m or less")
         );
         fixture.keeps(&json!({"maxDurations": {"NetworkPartition": "1m"}}));
         let found =
             fixture.only(&json!({"maxDuration": "1m", "maxDurations": {"PodFailure": "5m"}}));
         assert_eq!(found.limit, "maxDuration");
-        // Of two that are the same the one for this action is named.
+        // If both limits are equal, the one for the action is reported.
         let found =
             fixture.only(&json!({"maxDuration": "5m", "maxDurations": {"PodFailure": "5m"}}));
         assert_eq!(found.limit, "maxDurations.PodFailure");
@@ -287,7 +295,7 @@ mod tests {
         let found = Fixture::new(3, 1)
             .live(at("2026-11-21T09:51:00Z"))
             .only(&limits);
-        assert_eq!(found.remedy, "it would be judged again in 1m");
+        assert_eq!(found.remedy, "retry in 1m");
         Fixture::new(3, 1)
             .live(at("2026-11-21T10:01:00Z"))
             .only(&limits);

@@ -1,4 +1,4 @@
-//! The limit on the units of one resource, such as shards, that may be hit at once.
+//! The limit on how many units of one resource, such as shards, may be hit at once.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
         .collect()
 }
 
-/// Members that no quorum needs, such as those without a vote, are no unit to be counted.
+/// Members that no quorum needs, such as non-voting ones, do not count as a unit.
 fn is_unit(reached: &Reached<'_>) -> bool {
     let group = reached.group;
     let needed = |quorum| quorum != Quorum::None;
@@ -32,7 +32,8 @@ fn is_unit(reached: &Reached<'_>) -> bool {
     counts && reached.impact.hits > 0
 }
 
-/// The most units hit at once: no more than pods.
+/// Returns the maximum number of units that are hit at once, which cannot exceed the number of pods
+/// hit.
 fn at_once(context: &LimitContext<'_>, units: &[Reached<'_>]) -> u32 {
     let units = u32::try_from(units.len()).unwrap_or(u32::MAX);
     units.min(context.case.blast.pods)
@@ -53,11 +54,11 @@ fn violation(context: &LimitContext<'_>, units: &[Reached<'_>], limit: u32) -> V
         measured: measured.to_string(),
         permitted: limit.to_string(),
         message: format!(
-            "{measured} units of {} at once is over {limit}: {names}",
+            "hitting {measured} units of {} at once ({names}) exceeds the limit of {limit}",
             resource.unwrap_or_default()
         ),
         field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
-        remedy: format!("members of {limit} of them at most would be allowed"),
+        remedy: format!("select members of at most {limit} of these units"),
         group: units.first().map(|reached| reached.impact.group),
         ..context.violation(Reason::MaxUnitsExceeded, "database.maxUnits")
     }

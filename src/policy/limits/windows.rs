@@ -7,18 +7,18 @@ use jiff::Timestamp;
 use crate::calendar::{Closure, Windows};
 use crate::fault::{Fault, Lifetime};
 use crate::policy::context::{LimitContext, Reached, begins_later};
-use crate::policy::windows::{PolicyWindows, reason};
+use crate::policy::windows::{PolicyWindows, describe_start, reason};
 use crate::policy::{Reason, Violation};
 
-/// What falls outside the hours or into a blackout, now or before it ends. A schedule whose runs are
-/// objects is not held against them: each of its runs is, when it starts. What goes on by itself
-/// strikes at any time.
+/// Checks whether the experiment is outside the allowed hours or in a blackout, now or before it
+/// ends. A schedule whose runs are separate objects is not checked, because each run is checked
+/// when it starts. An experiment that repeats on its own can inject at any time.
 pub(super) fn windows(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(hours) = &context.policy.windows else {
         return Vec::new();
     };
     let experiment = context.case.experiment;
-    // A ChaosSchedule that starts a single engine does not recur.
+    // A ChaosSchedule that starts a single engine has no recurrence.
     let starts = begins_later(experiment) || experiment.object.kind == "ChaosSchedule";
     let later = starts && experiment.tool.runs_are_objects();
     if later || context.faults.is_empty() {
@@ -41,11 +41,11 @@ fn backing_up(
     let place = reached.group;
     let violation = match hours.of_database(reached.group) {
         Ok(windows) => closed(context, &windows).map(|violation| Violation {
-            message: format!("{}, from the backups of {place}", violation.message),
+            message: format!("{} (scheduled backup of {place})", violation.message),
             ..violation
         }),
         Err(error) => Some(Violation {
-            message: format!("when {place} backs itself up cannot be told: {error}"),
+            message: format!("cannot determine the backup schedule of {place}: {error}"),
             ..context.violation(Reason::Blackout, "windows.blackouts")
         }),
     }?;
@@ -63,14 +63,12 @@ fn closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
     };
     if let Some(closed) = windows.closed(now) {
         let again = closed.until.map(write);
-        let remedy = again
-            .as_ref()
-            .map(|again| format!("it would be judged again at {again}"));
-        let opens = again.map_or_else(String::new, |again| format!(", which ends {again}"));
+        let remedy = again.as_ref().map(|again| format!("retry at {again}"));
+        let opens = again.map_or_else(String::new, |again| format!(", which ends at {again}"));
         return Some(Violation {
             measured: write(now),
             message: match &closed.by {
-                Closure::OutsideHours => format!("{} is outside the hours allowed", write(now)),
+                Closure::OutsideHours => format!("{} is outside the allowed hours", write(now)),
                 Closure::Blackout(_) => format!("{} is in {}{opens}", write(now), closed.by),
             },
             remedy: remedy.unwrap_or_default(),
@@ -91,21 +89,17 @@ fn closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
     Some(Violation {
         measured: write(closing.at),
         message: format!(
-            "it may still last at {}, {}",
+            "the experiment may still be running at {}, {}",
             write(closing.at),
-            begins(&closing.by)
+            describe_start(&closing.by)
         ),
         field: last.duration_field.clone(),
-        remedy: format!("an end by {} would be allowed", write(closing.at)),
+        remedy: format!(
+            "shorten the duration so that the experiment ends by {}",
+            write(closing.at)
+        ),
         ..closure(context, &closing.by)
     })
-}
-
-fn begins(by: &Closure) -> String {
-    match by {
-        Closure::OutsideHours => "when the hours allowed end".to_owned(),
-        Closure::Blackout(_) => format!("when {by} begins"),
-    }
 }
 
 fn closure(context: &LimitContext<'_>, by: &Closure) -> Violation {
@@ -137,7 +131,7 @@ mod tests {
     use super::*;
     use crate::policy::fixture::Fixture;
 
-    /// What the windows say on Saturday 2026-11-21 at this hour, of a fault of five minutes.
+    /// Returns the violation for a five-minute fault at this time on Saturday 2026-11-21.
     fn at(hour: &str, windows: &Value) -> Option<Violation> {
         let mut fixture = Fixture::database(3, 1);
         fixture
@@ -155,20 +149,21 @@ mod tests {
         let hours = json!({"timeZone": "Europe/Prague",
             "allow": [{"days": ["Sat"], "from": "09:00", "to": "16:00"}]});
         assert_eq!(at("08:00", &hours), None);
-        assert_eq!(at("14:55", &hours), None, "it ends as the hours do");
+        assert_eq!(
+            at("14:55", &hours),
+            None,
+            "the fault ends exactly when the allowed hours do"
+        );
         let early = at("07:59", &hours).unwrap();
         assert_eq!(
             early.message,
-            "Sat 2026-11-21 08:59 CET is outside the hours allowed"
+            "Sat 2026-11-21 08:59 CET is outside the allowed hours"
         );
-        assert_eq!(
-            early.remedy,
-            "it would be judged again at Sat 2026-11-21 09:00 CET"
-        );
+        assert_eq!(early.remedy, "retry at Sat 2026-11-21 09:00 CET");
         let late = at("14:56", &hours).unwrap();
         assert_eq!(
             late.message,
-            "it may still last at Sat 2026-11-21 16:00 CET, when the hours allowed end"
+            "the experiment may still be running at Sat 2026-11-21 16:00 CET, when the allowed hours end"
         );
         assert_eq!(
             (late.reason, late.field.as_str()),
@@ -186,7 +181,7 @@ mod tests {
         let inside = at("13:59", &windows).unwrap();
         assert_eq!(
             inside.message,
-            "Sat 2026-11-21 13:59 UTC is in blackout month-end, which ends Sat 2026-11-21 14:00 UTC"
+            "Sat 2026-11-21 13:59 UTC is in blackout month-end, which ends at Sat 2026-11-21 14:00 UTC"
         );
     }
 
@@ -220,17 +215,21 @@ mod tests {
             json!({"blackouts": [blackout]})
         };
         assert_eq!(at("01:00", &windows("")), None);
-        assert_eq!(at("03:00", &windows("")), None, "an hour has passed");
+        assert_eq!(
+            at("03:00", &windows("")),
+            None,
+            "the default backup duration of one hour has passed"
+        );
         let found = at("02:59", &windows("")).unwrap();
         assert!(
             found
                 .message
-                .contains("from the backups of StatefulSet shop/ledger")
+                .contains("scheduled backup of StatefulSet shop/ledger")
         );
         assert!(at("03:00", &windows("90m")).is_some());
         assert!(
             at("01:56", &windows("")).is_some(),
-            "it would reach into the backup"
+            "the fault would overlap the backup"
         );
     }
 

@@ -1,4 +1,4 @@
-//! What an object of ours says of itself, as all objects of Kubernetes do.
+//! Status conditions, following the Kubernetes API conventions.
 
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use schemars::JsonSchema;
@@ -6,28 +6,28 @@ use serde::{Deserialize, Serialize};
 
 use super::values::Moment;
 
-/// Something that holds or does not.
+/// One aspect of the current state of a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Condition {
-    /// What it is about, such as `Ready`.
+    /// Type of the condition, such as `Ready`.
     #[serde(rename = "type")]
     pub type_: String,
-    /// `True` or `False`.
+    /// Status of the condition: `True` or `False`.
     pub status: String,
-    /// Why, one word for machines.
+    /// Machine-readable reason for the status.
     pub reason: String,
-    /// Why, for people.
+    /// Human-readable explanation of the status.
     pub message: String,
-    /// The generation of the object that it is about.
+    /// Generation of the object that the condition was computed from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
-    /// Since when it is as it is.
+    /// Time at which the status last changed.
     pub last_transition_time: Moment,
 }
 
 impl Condition {
-    /// A condition that holds or does not since this instant, with the reason and a message.
+    /// Creates a condition whose last transition time is `now`.
     #[must_use]
     pub fn new(
         type_: &str,
@@ -35,7 +35,7 @@ impl Condition {
         (reason, message): (&str, &str),
         (generation, now): (Option<i64>, Timestamp),
     ) -> Self {
-        // Kubernetes tells times in whole seconds.
+        // Kubernetes timestamps have a resolution of one second.
         let seconds = TimestampRound::new().smallest(Unit::Second);
         let now = now.round(seconds.mode(RoundMode::Trunc)).unwrap_or(now);
         Self {
@@ -48,7 +48,7 @@ impl Condition {
         }
     }
 
-    /// The same, since when one of these has said so already.
+    /// Keeps the transition time of a previous condition that has the same type and status.
     #[must_use]
     pub fn as_before(mut self, before: &[Self]) -> Self {
         let same = |old: &&Self| old.type_ == self.type_ && old.status == self.status;

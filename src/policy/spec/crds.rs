@@ -1,4 +1,4 @@
-//! The CustomResourceDefinitions of the kinds we define, made from their types.
+//! Generates the CRDs of BlastRadiusPolicy and Exemption from their Rust types.
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
     CustomResourceDefinition, JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool,
@@ -8,13 +8,13 @@ use kube::CustomResourceExt as _;
 use super::BlastRadiusPolicy;
 use super::exemption::Exemption;
 
-/// The CustomResourceDefinitions of policies and exemptions.
+/// Returns the CRDs of BlastRadiusPolicy and Exemption.
 #[must_use]
 pub fn crds() -> Vec<CustomResourceDefinition> {
     vec![tidied(BlastRadiusPolicy::crd()), tidied(Exemption::crd())]
 }
 
-/// A definition without what its generator says and Kubernetes does not.
+/// Returns the CRD without the schema generator's annotations that Kubernetes does not use.
 #[must_use]
 pub fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
     for version in &mut crd.spec.versions {
@@ -26,8 +26,7 @@ pub fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
     crd
 }
 
-/// Removes what says nothing to a reader of the definition: formats of numbers that the API server
-/// does not know, and `null` as a value.
+/// Removes number formats that the API server does not recognize, and `nullable`.
 fn tidy(schema: &mut JSONSchemaProps) {
     if schema
         .format

@@ -1,4 +1,4 @@
-//! Exemption as its user writes it. What serialises here is a promise.
+//! API types of Exemption. Their serialized form is a stable API.
 
 use kube::CustomResource;
 use schemars::JsonSchema;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::limits::Accounts;
 use super::values::{Moment, Permit};
 
-/// A named, reasoned and expiring permission to exceed named limits of named policies.
+/// A time-limited permission, with a stated reason, to exceed specific limits of specific policies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -17,7 +17,7 @@ use super::values::{Moment, Permit};
     category = "firebreak",
     status = "ExemptionStatus",
     derive = "PartialEq",
-    doc = "A named, reasoned and expiring permission to exceed named limits of named policies.",
+    doc = "Exemption is a time-limited permission to exceed specific limits of specific policies.",
     printcolumn = r#"{"name": "Policies", "type": "string", "jsonPath": ".spec.policies"}"#,
     printcolumn = r#"{"name": "Permits", "type": "string", "jsonPath": ".spec.permits"}"#,
     printcolumn = r#"{"name": "From", "type": "string", "jsonPath": ".spec.from"}"#,
@@ -30,90 +30,94 @@ use super::values::{Moment, Permit};
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "self.until > self.from && self.until - self.from <= duration('720h')",
-    "message": "until must be after from, by at most 30 days",
+    "message": "until must be after from and at most 30 days later",
     "fieldPath": ".until",
 }, {
     "rule": "has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')",
-    "message": "primary: Allowed and permits PrimaryAtRisk belong together",
+    "message": "primary must be Allowed if and only if permits includes PrimaryAtRisk",
 }]))]
 pub struct ExemptionSpec {
-    /// Why it is needed, for whoever reads the record.
+    /// Justification for the exemption, for the audit trail.
     #[schemars(length(min = 1, max = 1024), regex(pattern = r"\S"))]
     pub reason: String,
-    /// Who approved it.
+    /// Name of the approver.
     #[schemars(length(min = 1, max = 256), regex(pattern = r"\S"))]
     pub approved_by: String,
-    /// The policies whose violations it lifts, by name.
+    /// Names of the policies whose violations are lifted.
     #[schemars(length(min = 1, max = 64))]
     pub policies: Vec<String>,
-    /// The reasons of the violations it lifts: those of `docs/checks.md`, and those that rules give themselves.
+    /// Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
+    /// of rules.
     #[schemars(length(min = 1, max = 64))]
     pub permits: Vec<Permit>,
-    /// That the primary of a database may be hit.
+    /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`
+    /// includes `PrimaryAtRisk`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub primary: Option<PrimaryWord>,
-    /// The chaos objects it is meant for. At least one condition must be given.
+    /// Selects the chaos objects that the exemption applies to. At least one field must be set.
     pub objects: Objects,
-    /// Whose requests it is meant for; absent: anyone's.
+    /// Users whose requests the exemption applies to. Defaults to all users.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accounts: Option<Accounts>,
-    /// The instant at which it begins.
+    /// Time at which the exemption takes effect.
     pub from: Moment,
-    /// The instant at which it has ended, at most 30 days after `from`.
+    /// Time at which the exemption expires, at most 30 days after `from`.
     pub until: Moment,
 }
 
-/// That the primary of a database may be hit: said once more on purpose, because neither this nor `permits: [PrimaryAtRisk]` is accepted without the other.
+/// Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
+/// nor `permits: [PrimaryAtRisk]` is accepted without the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum PrimaryWord {
-    /// It may.
+    /// The primary may be hit.
     Allowed,
 }
 
-/// Chaos objects, by conditions that must all hold.
+/// Selects chaos objects. An object must match all fields that are set.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "has(self.kinds) || has(self.namespaces) || has(self.names)",
-    "message": "at least one of kinds, namespaces, names",
+    "message": "at least one of kinds, namespaces and names must be set",
 }]))]
 pub struct Objects {
-    /// Of these kinds; absent: of any.
+    /// Kinds of the objects. Defaults to all kinds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub kinds: Option<Vec<String>>,
-    /// In these namespaces; absent: in any.
+    /// Namespaces of the objects. Defaults to all namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub namespaces: Option<Vec<String>>,
-    /// With these names, in which `*` stands for any text; absent: with any.
+    /// Names of the objects, in which `*` matches any string. Defaults to all names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub names: Option<Vec<String>>,
 }
 
-/// What is known of an exemption.
+/// Observed state of an Exemption.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ExemptionStatus {
-    /// Where it is in its life.
+    /// Lifecycle state: `Pending`, `Active` or `Expired`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub state: Option<ExemptionState>,
-    /// How many requests were admitted of which it lifted a violation; dry runs do not count.
+    /// Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+    /// counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uses: Option<u32>,
-    /// When the last of them was.
+    /// Time of the last such request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_used: Option<Moment>,
 }
 
-/// Where an exemption is in its life.
+/// Lifecycle state of an exemption.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum ExemptionState {
-    /// It has not begun.
+    /// The exemption has not taken effect yet.
     Pending,
-    /// It lifts violations.
+    /// The exemption is in effect.
     Active,
-    /// It has ended.
+    /// The exemption has expired.
     Expired,
 }

@@ -1,4 +1,4 @@
-//! `spec.limits` of a BlastRadiusPolicy, as its user writes it.
+//! API types for `spec.limits` of a BlastRadiusPolicy.
 
 use std::collections::BTreeMap;
 
@@ -8,70 +8,79 @@ use serde::{Deserialize, Serialize};
 use super::values::{ActionName, Count, EffectName, Span};
 use crate::fault::Action;
 
-/// What is permitted. What is absent is not limited by this policy, but for `effects`.
+/// Limits on chaos. An unset field imposes no limit, except for `effects`.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Limits {
-    /// `true`: no chaos may reach these pods at all.
+    /// If true, no chaos may reach the protected pods.
     #[serde(default, skip_serializing_if = "is_false")]
     pub protected: bool,
-    /// Chaos may reach only pods, or namespaces, that carry this label.
+    /// Label that pods or their namespace must have before chaos may reach them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub opt_in: Option<OptIn>,
-    /// Healthy pods of each workload or database that must be left in the worst case: a number such as `2`, or a percentage of its size such as `60%`, rounded up. Experiments that are live already count too.
+    /// Minimum number of healthy pods that must remain in each workload or database in the worst
+    /// case: a number such as `2`, or a percentage of its size such as `60%`, rounded up.
+    /// Experiments that are already live are taken into account.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_healthy: Option<Count>,
-    /// Pods that one experiment may hit at once, at worst.
+    /// Maximum number of pods that one experiment may hit at once, in the worst case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_pods: Option<u32>,
-    /// The share of each workload or database that one experiment may hit at once, in percent of its size.
+    /// Maximum percentage of each workload or database that one experiment may hit at once.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 0, max = 100))]
     pub max_share_percent: Option<u32>,
-    /// Nodes that one experiment may take at once.
+    /// Maximum number of nodes that one experiment may affect at once.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_nodes: Option<u32>,
-    /// Namespaces in which one experiment may hit pods.
+    /// Maximum number of namespaces in which one experiment may hit pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_namespaces: Option<u32>,
-    /// Experiments that may be live at once on one workload or database, the new one included.
+    /// Maximum number of concurrent experiments on one workload or database, including the new one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub max_concurrent: Option<u32>,
-    /// The shortest time between two runs of a schedule, and between the start of an experiment and the next one on the same workload or database.
+    /// Minimum time between two runs of a schedule, and between the start of one experiment and the
+    /// next on the same workload or database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_interval: Option<Span>,
-    /// How long a fault may last. A fault that nothing ends is over every bound; one that acts in an instant is under all.
+    /// Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
+    /// fault satisfies any limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_duration: Option<Span>,
-    /// How long a fault may last, by action. Where `maxDuration` bounds it too, the smaller one counts.
+    /// Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
+    /// applies.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schemars(schema_with = "durations_by_action")]
     pub max_durations: BTreeMap<ActionName, Span>,
-    /// How strong a fault may be. One that does not say how strong it is is over the bound for its action.
+    /// Maximum intensity of a fault. A fault that does not specify its intensity exceeds the limit
+    /// for its action.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub intensity: Option<IntensityLimits>,
-    /// Which actions are permitted; absent: all.
+    /// Allowed actions. Defaults to all actions.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub actions: Option<Actions>,
-    /// Which effects are permitted; absent: all but `Corrupting`, which on a database takes an Exemption even where it is listed.
+    /// Allowed effects. Defaults to all except `Corrupting`. On a database, `Corrupting` requires
+    /// an Exemption even if it is listed here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 4))]
     pub effects: Option<Vec<EffectName>>,
-    /// `true`: the worst case may not break a PodDisruptionBudget, although chaos tools bypass budgets.
+    /// If true, the worst case must not violate any PodDisruptionBudget. Chaos tools themselves
+    /// bypass PodDisruptionBudgets.
     #[serde(default, skip_serializing_if = "is_false")]
     pub respect_budgets: bool,
-    /// Who may start chaos here; absent: anyone who may create the object.
+    /// Users that may start chaos on the protected pods. Defaults to anyone who is authorized to
+    /// create the chaos object.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accounts: Option<Accounts>,
-    /// What holds for databases beside the limits above.
+    /// Additional limits that apply to databases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub database: Option<DatabaseLimits>,
 }
 
 #[expect(
     clippy::trivially_copy_pass_by_ref,
-    reason = "serde asks for a reference"
+    reason = "serde passes a reference"
 )]
 fn is_false(value: &bool) -> bool {
     !value
@@ -91,106 +100,115 @@ fn durations_by_action(generator: &mut SchemaGenerator) -> Schema {
     })
 }
 
-/// A label that says that chaos is welcome.
+/// A label by which pods or namespaces opt in to chaos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OptIn {
-    /// The label's key.
+    /// Key of the label.
     #[schemars(length(min = 1, max = 317))]
     pub label: String,
-    /// The value it must have.
+    /// Required value of the label.
     #[schemars(length(max = 63))]
     pub value: String,
-    /// What must carry it; absent: `Either`. (Not `on`, which YAML reads as `true`.)
+    /// Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`. (The
+    /// field is not called `on`, which YAML parses as `true`.)
     #[serde(default)]
     pub scope: OptInScope,
 }
 
-/// What must carry the label of `optIn`.
+/// Objects that must have the opt-in label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OptInScope {
     /// The namespace.
     Namespace,
     /// Every pod that can be hit.
     Pod,
-    /// The namespace, or else every pod that can be hit.
+    /// Either the namespace or every pod that can be hit.
     #[default]
     Either,
 }
 
-/// How strong a fault may be.
+/// Limits on the intensity of a fault.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct IntensityLimits {
-    /// Load on the processor, in percent.
+    /// Maximum CPU load, in percent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cpu_percent: Option<u32>,
-    /// Memory taken, in percent of the limit.
+    /// Maximum memory consumption, as a percentage of the memory limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memory_percent: Option<u32>,
-    /// Disk filled, in percent.
+    /// Maximum disk fill, in percent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk_fill_percent: Option<u32>,
-    /// Delay added to each packet, call or file operation.
+    /// Maximum delay added to each packet, call or file operation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency: Option<Span>,
-    /// Packets lost or corrupted, in percent.
+    /// Maximum percentage of packets that are lost or corrupted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub loss_percent: Option<u32>,
 }
 
-/// Which actions are permitted.
+/// Allowed actions, as either an allow list or a deny list.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "has(self.allow) != has(self.deny)",
-    "message": "either allow or deny",
+    "message": "exactly one of allow and deny must be set",
 }]))]
 pub struct Actions {
-    /// Only these.
+    /// Actions to allow. All others are denied.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 64))]
     pub allow: Option<Vec<ActionName>>,
-    /// All but these.
+    /// Actions to deny. All others are allowed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 64))]
     pub deny: Option<Vec<ActionName>>,
 }
 
-/// Whose requests are meant.
+/// Selects requests by user or group.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Accounts {
-    /// Names of users, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*` stands for any text.
+    /// User names, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*`
+    /// matches any string.
     #[schemars(length(max = 256))]
     pub allow: Vec<String>,
 }
 
-/// What holds for databases. A member that may be writing is protected as soon as this is present.
+/// Limits for databases. Setting this field, even to an empty object, protects every member that
+/// may be the primary.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DatabaseLimits {
-    /// Whether the primary may be hit; absent: `Never`. Where any member may be written to, `quorum` decides; where one is and nothing tells which, every member is guarded.
+    /// Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
+    /// `quorum` applies instead. If there is a single primary but it cannot be identified, every
+    /// member is protected.
     #[serde(default)]
     pub primary: Primary,
-    /// Healthy members able to take over that must be left whenever the primary is hit; absent: 1.
+    /// Minimum number of healthy members, able to take over, that must remain whenever the primary
+    /// is hit. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub min_standbys: Option<u32>,
-    /// Whether a database that needs a majority, or a number of standbys, to serve must keep it; absent: `Keep`.
+    /// Whether a database that needs a majority of members, or a number of standbys, to serve must
+    /// keep them in the worst case. Defaults to `Keep`.
     #[serde(default)]
     pub quorum: QuorumRule,
-    /// Units of one resource that one experiment may hit at once, such as the shards of a sharded cluster and its config servers. Most resources are a single database, and have none.
+    /// Maximum number of units of one resource that one experiment may hit at once, such as the
+    /// shards and config servers of a sharded cluster. Most resources are a single database and
+    /// have no units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub max_units: Option<u32>,
-    /// In which state a database may be hit; absent: `Any`.
+    /// State that a database must be in before it may be hit. Defaults to `Any`.
     #[serde(default)]
     pub state: DatabaseState,
-    /// How far its replicas may lag behind. Where nothing tells the lag it counts as too long.
+    /// Maximum replication lag. Unknown lag exceeds the limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_replication_lag: Option<Span>,
-    /// Which backup it must have.
+    /// Requirements on the backups of the database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupRule>,
 }
@@ -198,57 +216,58 @@ pub struct DatabaseLimits {
 /// Whether the primary of a database may be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Primary {
-    /// It may not be hit.
+    /// The primary must not be hit.
     #[default]
     Never,
-    /// It may be hit when, in every draw that includes it, `minStandbys` healthy members able to take over remain.
+    /// The primary may be hit if `minStandbys` healthy members that can take over remain in every
+    /// draw that includes it.
     WithHealthyStandby,
 }
 
-/// Whether quorum must be kept.
+/// Whether a database must keep its quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum QuorumRule {
-    /// The members it needs must stay in the worst case.
+    /// The members needed for quorum must remain in the worst case.
     #[default]
     Keep,
-    /// They need not.
+    /// Quorum is not checked.
     Ignore,
 }
 
-/// In which state a database may be hit.
+/// State that a database must be in before it may be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum DatabaseState {
-    /// Only when it is healthy, and neither paused, upgrading, restoring nor backing up.
+    /// The database must be healthy, and not paused, upgrading, restoring or backing up.
     Healthy,
-    /// In any state.
+    /// The state is not checked.
     #[default]
     Any,
 }
 
-/// Which backup a database must have.
+/// Requirements on the backups of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BackupRule {
-    /// How old its newest finished backup may be.
+    /// Maximum age of the latest completed backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_age: Option<Span>,
-    /// Whether it must be restorable to a point in time.
+    /// If true, the database must support point-in-time recovery.
     #[serde(default, skip_serializing_if = "is_false")]
     pub require_point_in_time: bool,
-    /// What follows when its backups cannot be told; absent: `Deny`.
+    /// Action to take if the backup status of the database is unknown. Defaults to `Deny`.
     #[serde(default)]
     pub on_unknown: OnUnknown,
 }
 
-/// What follows when a database's backups cannot be told.
+/// Action to take if the backup status of a database is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnUnknown {
-    /// It counts as too old.
+    /// Treat the backup as too old.
     #[default]
     Deny,
-    /// A warning.
+    /// Return a warning.
     Warn,
-    /// Nothing.
+    /// Allow the request without a warning.
     Allow,
 }
 

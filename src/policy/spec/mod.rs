@@ -1,4 +1,4 @@
-//! BlastRadiusPolicy as its user writes it. What serialises here is a promise.
+//! API types of BlastRadiusPolicy. Their serialized form is a stable API.
 
 pub mod condition;
 pub mod crds;
@@ -19,19 +19,20 @@ use windows::WindowsSpec;
 
 use super::Enforcement;
 
-/// API group of the kinds we define.
+/// API group of firebreak's resources.
 pub const GROUP: &str = "firebreak.dev";
 
-/// Their version.
+/// API version of firebreak's resources.
 pub const VERSION: &str = "v1alpha1";
 
-/// The kind of policies.
+/// Kind of a policy.
 pub const POLICY: &str = "BlastRadiusPolicy";
 
-/// The kind of what lifts them for a while.
+/// Kind of an exemption.
 pub const EXEMPTION: &str = "Exemption";
 
-/// What chaos may do to the pods that it protects. Every policy that protects a victim applies, so that the strictest wins.
+/// Limits on what chaos may do to the protected pods. Every policy that protects an affected pod
+/// applies, so the strictest one wins.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -42,7 +43,7 @@ pub const EXEMPTION: &str = "Exemption";
     category = "firebreak",
     status = "BlastRadiusPolicyStatus",
     derive = "PartialEq",
-    doc = "What chaos may do to the pods that it protects.",
+    doc = "BlastRadiusPolicy limits what chaos may do to the pods that it protects.",
     printcolumn = r#"{"name": "Enforcement", "type": "string", "jsonPath": ".spec.enforcement"}"#,
     printcolumn = r#"{"name": "Protects", "type": "string", "jsonPath": ".spec.protects"}"#,
     printcolumn = r#"{"name": "Rules", "type": "string", "jsonPath": ".spec.rules[*].name", "priority": 1}"#,
@@ -51,47 +52,55 @@ pub const EXEMPTION: &str = "Exemption";
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BlastRadiusPolicySpec {
-    /// How its violations count; absent: `Deny`.
+    /// Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
+    /// `Audit` only records it. Defaults to `Deny`.
     #[serde(default)]
     pub enforcement: EnforcementWord,
-    /// Enforcement for objects that do not declare themselves as chaos and whose effect cannot be determined, such as a script with run-time values and broad RBAC permissions. Never stricter than `enforcement`. Default: `Audit`.
+    /// Enforcement for objects that are not declared as chaos and whose effect cannot be
+    /// determined, such as a script with run-time values and broad RBAC permissions. Never stricter
+    /// than `enforcement`. Defaults to `Audit`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub suspected_chaos: Option<EnforcementWord>,
-    /// Whose pods; absent: all. Decided by the victim, never by where the chaos object lies.
+    /// Selects the pods that the policy protects. Matching uses the affected pods, never the
+    /// namespace of the chaos object. Defaults to all pods.
     #[serde(default)]
     pub protects: Protects,
-    /// What is permitted.
+    /// Limits on chaos that affects the protected pods.
     #[serde(default)]
     pub limits: Limits,
-    /// When it is permitted; absent: always.
+    /// Times at which chaos is allowed. If unset, chaos is allowed at any time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub windows: Option<WindowsSpec>,
-    /// Names for parts of rules. A rule reads one as `variables.owner`, and a variable those before it. Each is worked out when it is first read, and once.
+    /// Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
+    /// refer to those defined before it. Each is evaluated at most once, on first use.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub variables: Vec<VariableSpec>,
-    /// Rules of your own in CEL, for what no limit says. Each that is not true is a violation; so is one whose expression errs, or takes more than 1,000,000 steps.
+    /// Custom CEL rules, for checks that the built-in limits do not cover. A rule is violated if it
+    /// is not true, fails to evaluate, or takes more than 1,000,000 steps.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub rules: Vec<RuleSpec>,
-    /// The policy is not asked, its limits neither, unless all of them are true. They see what rules see but `variables`. One that errs is a violation, unless another is false.
+    /// CEL conditions that must all be true for the policy, including its limits, to apply. They
+    /// have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
+    /// a violation, unless another one is false.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub match_conditions: Vec<ConditionSpec>,
 }
 
-/// How violations count.
+/// Action to take on a violation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum EnforcementWord {
-    /// They deny the request.
+    /// Deny the request.
     #[default]
     Deny,
-    /// They are returned as warnings.
+    /// Allow the request and return a warning.
     Warn,
-    /// They are recorded.
+    /// Allow the request and only record the violation.
     Audit,
 }
 
@@ -105,134 +114,142 @@ impl From<EnforcementWord> for Enforcement {
     }
 }
 
-/// Whose pods a policy protects. A workload or database is protected as a whole, and all conditions must hold for it.
+/// Selects the pods that a policy protects. A workload or database is protected in its entirety,
+/// and must match all fields that are set.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Protects {
-    /// Those in namespaces with these labels; absent: in every namespace.
+    /// Label selector for the namespace of the workload or database. Defaults to all namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub namespaces: Option<Selector>,
-    /// Those of which any pod has these labels; absent: all.
+    /// Label selector for pods. A workload or database is protected if any of its pods matches.
+    /// Defaults to all pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pods: Option<Selector>,
-    /// Databases of these kinds only: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `StatefulSet` for those recognised without an operator; `*` for every database. Absent: databases and workloads alike.
+    /// Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
+    /// the API group, `Cluster.postgresql.cnpg.io`. Use `StatefulSet` for databases that are
+    /// recognized without an operator, and `*` for all databases. If unset, both databases and
+    /// other workloads are protected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub databases: Option<Vec<String>>,
 }
 
-/// Conditions on labels that must all hold. Without conditions it matches everything.
+/// A label selector. All requirements must match, and an empty selector matches everything.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Selector {
-    /// Labels and the values they must have.
+    /// Labels and their required values.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub match_labels: BTreeMap<String, String>,
-    /// Conditions on single labels.
+    /// Label selector requirements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     pub match_expressions: Vec<Expression>,
 }
 
-/// A condition on one label.
+/// A requirement on one label.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Expression {
-    /// The label's key.
+    /// Key of the label.
     #[schemars(length(min = 1, max = 317))]
     pub key: String,
-    /// How it is compared.
+    /// Relationship between the label and `values`.
     pub operator: OperatorWord,
-    /// With what; only for `In` and `NotIn`.
+    /// Values to compare the label with. Only for `In` and `NotIn`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     pub values: Vec<String>,
 }
 
-/// How a label is compared with values.
+/// Operator of a label selector requirement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum OperatorWord {
-    /// It is one of them.
+    /// The label has one of the values.
     In,
-    /// It is absent or none of them.
+    /// The label is absent or has none of the values.
     NotIn,
-    /// It is present.
+    /// The label is present.
     Exists,
-    /// It is absent.
+    /// The label is absent.
     DoesNotExist,
 }
 
-/// A variable: a name for an expression in CEL.
+/// A named CEL expression.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct VariableSpec {
-    /// Its name, as expressions spell it.
+    /// Name by which expressions refer to the variable.
     #[schemars(
         length(min = 1, max = 63),
         regex(pattern = r"^[A-Za-z_][A-Za-z0-9_]*$")
     )]
     pub name: String,
-    /// The expression, of any type.
+    /// CEL expression of any type.
     #[schemars(length(min = 1, max = 16384))]
     pub expression: String,
 }
 
-/// A condition in CEL under which a policy is asked.
+/// A CEL condition that determines whether a policy applies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ConditionSpec {
-    /// Its name.
+    /// Name of the condition.
     #[schemars(
         length(min = 1, max = 317),
         regex(pattern = r"^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$")
     )]
     pub name: String,
-    /// The expression that must be true, of type bool.
+    /// CEL expression of type bool that must be true for the policy to apply.
     #[schemars(length(min = 1, max = 16384))]
     pub expression: String,
 }
 
-/// A rule in CEL.
+/// A custom CEL rule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RuleSpec {
-    /// Its name.
+    /// Name of the rule.
     #[schemars(
         length(min = 1, max = 317),
         regex(pattern = r"^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$")
     )]
     pub name: String,
-    /// The expression that must be true, of type bool. `firebreak rules eval` tries it.
+    /// CEL expression of type bool that must be true. Use `firebreak rules eval` to try it out.
     #[schemars(length(min = 1, max = 16384))]
     pub expression: String,
-    /// An expression for the message, of type string. Where it errs, or gives an empty text or more than one line, `message` stands in its place.
+    /// CEL expression of type string that produces the violation message. If it fails, or returns
+    /// an empty or multi-line string, `message` is used instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 16384))]
     pub message_expression: Option<String>,
-    /// What is said where it is not true, one line; absent: the expression.
+    /// Single-line message that is reported if the rule is violated. Defaults to the expression.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 1024))]
     pub message: Option<String>,
-    /// The word for machines in PascalCase, which an Exemption permits; absent: `RuleNotKept`.
+    /// Machine-readable reason in PascalCase, which an Exemption can list in `permits`. Defaults to
+    /// `RuleNotKept`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63), regex(pattern = r"^[A-Z][A-Za-z0-9]*$"))]
     pub reason: Option<String>,
 }
 
-/// What is known of a policy.
+/// Observed state of a BlastRadiusPolicy.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BlastRadiusPolicyStatus {
-    /// The generation that the conditions are about.
+    /// Generation of the policy that the conditions describe.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
-    /// Workloads that it protects now.
+    /// Number of workloads that the policy currently protects.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workloads: Option<u32>,
-    /// Databases that it protects now.
+    /// Number of databases that the policy currently protects.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub databases: Option<u32>,
-    /// `Ready`: whether it can be held against chaos objects. `Audited`: what the last audit found by it.
+    /// Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
+    /// `Audited` reports the findings of the last audit for this policy.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }

@@ -1,4 +1,4 @@
-//! The small values that policies are written in, each with its text and its schema.
+//! Scalar types used in policies, with their string forms and schemas.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -14,9 +14,9 @@ use crate::fault::{Action, Effect};
 use crate::policy::Reason;
 use crate::policy::rules::is_reason;
 
-/// A value that a policy writes as text.
+/// A value that is serialized as a string.
 trait Word: Sized {
-    /// What would be accepted, for errors.
+    /// Description of the accepted values, for error messages.
     const EXPECTED: &'static str;
 
     fn parse(text: &str) -> Option<Self>;
@@ -89,12 +89,12 @@ schemas! {
     });
 }
 
-/// The names of `all`, for an enumeration in a schema.
+/// Returns the names of `all`, for an enum in a schema.
 fn names<T: Copy>(all: &[T], name: fn(T) -> &'static str) -> Vec<&'static str> {
     all.iter().copied().map(name).collect()
 }
 
-/// A length of time, such as `90s`, `10m` or `1h30m`.
+/// A duration, such as `90s`, `10m` or `1h30m`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span(pub Duration);
 
@@ -110,7 +110,7 @@ impl Word for Span {
     }
 }
 
-/// An instant, as RFC 3339 writes it.
+/// An RFC 3339 timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Moment(pub jiff::Timestamp);
 
@@ -131,7 +131,8 @@ impl Word for Moment {
 pub struct ActionName(pub Action);
 
 impl Word for ActionName {
-    const EXPECTED: &'static str = "an action such as \"PodKill\" (`docs/policies.md` lists them)";
+    const EXPECTED: &'static str =
+        "an action such as \"PodKill\" (see `docs/policies.md` for the list)";
 
     fn parse(text: &str) -> Option<Self> {
         let known = Action::ALL.iter().find(|action| action.name() == text);
@@ -169,13 +170,13 @@ impl Word for EffectName {
     }
 }
 
-/// A reason that an exemption may lift: one that a policy can give, or a rule of it.
+/// A reason that an exemption can lift: the reason of a built-in limit or of a rule.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Permit(pub String);
 
 impl Word for Permit {
     const EXPECTED: &'static str =
-        "the reason of a violation such as \"PrimaryAtRisk\", or of a rule, one at a time";
+        "a single violation reason such as \"PrimaryAtRisk\", or the reason of a rule";
 
     fn parse(text: &str) -> Option<Self> {
         let mut known = Reason::ALL.iter();
@@ -192,16 +193,16 @@ impl Word for Permit {
 /// A number of pods, or a percentage of a workload or database such as `60%`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Count {
-    /// This many.
+    /// An absolute number of pods.
     Pods(u32),
-    /// This percentage, rounded up.
+    /// A percentage of the size, rounded up.
     Percent(u32),
 }
 
 impl Count {
     const EXPECTED: &'static str = "a whole number, or a percentage from \"0%\" to \"100%\"";
 
-    /// How many that is, of `size`.
+    /// Returns the number of pods for a group of `size` pods.
     #[must_use]
     pub fn of(self, size: u32) -> u32 {
         match self {

@@ -1,40 +1,42 @@
-//! `spec.windows` of a BlastRadiusPolicy, as its user writes it.
+//! API types for `spec.windows` of a BlastRadiusPolicy.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::values::{Moment, Span};
 
-/// When chaos is allowed. A schedule is not held against it when it is created: each of its runs is, when it starts.
+/// Times at which chaos is allowed. A schedule is not checked when it is created; each of its runs
+/// is checked when it starts.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct WindowsSpec {
-    /// IANA zone of the hours and schedules below; absent: `UTC`.
+    /// IANA time zone for the allowed hours and the blackout schedules. Defaults to `UTC`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub time_zone: Option<String>,
-    /// The hours in which chaos is allowed; absent: all.
+    /// Hours during which chaos is allowed. Defaults to all hours.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub allow: Option<Vec<Hours>>,
-    /// When no chaos may run, not even a part of it.
+    /// Periods during which no chaos may run. An experiment must not overlap one, even partly.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     pub blackouts: Vec<BlackoutSpec>,
 }
 
-/// Hours of some days of the week.
+/// A time range on some days of the week.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Hours {
-    /// Which days; absent: every day.
+    /// Days of the week. Defaults to every day.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 7))]
     pub days: Option<Vec<Day>>,
-    /// When it opens, such as `09:00`.
+    /// Start time, such as `09:00`.
     #[schemars(regex(pattern = r"^([01][0-9]|2[0-3]):[0-5][0-9]$"), length(max = 5))]
     pub from: String,
-    /// When it closes, such as `16:00`; `24:00` is the end of the day. At or before `from` it closes on the next day.
+    /// End time, such as `16:00`. `24:00` is the end of the day. A time at or before `from` refers
+    /// to the next day.
     #[schemars(
         regex(pattern = r"^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"),
         length(max = 5)
@@ -61,40 +63,43 @@ pub enum Day {
     Sun,
 }
 
-/// A time in which no chaos may run: recurring (`schedule` and `duration`), once (`from` and `to`), or while the database backs itself up (`fromDatabaseBackups`).
+/// A period during which no chaos may run. It is recurring (`schedule` and `duration`), one-time
+/// (`from` and `to`), or follows the database's backup schedule (`fromDatabaseBackups`).
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "(has(self.schedule) ? 1 : 0) + (has(self.from) || has(self.to) ? 1 : 0) + (has(self.fromDatabaseBackups) && self.fromDatabaseBackups ? 1 : 0) == 1",
-    "message": "one of: schedule with duration, from with to, fromDatabaseBackups: true",
+    "message": "exactly one of schedule and duration, from and to, or fromDatabaseBackups: true must be set",
 }, {
     "rule": "!has(self.schedule) || has(self.duration)",
-    "message": "a schedule needs a duration",
+    "message": "duration is required when schedule is set",
 }, {
     "rule": "has(self.from) == has(self.to)",
-    "message": "from and to belong together",
+    "message": "from and to must be set together",
 }]))]
 pub struct BlackoutSpec {
-    /// Its name, for messages.
+    /// Name of the blackout, shown in messages.
     #[schemars(length(min = 1, max = 63))]
     pub name: String,
-    /// When it begins: five cron fields, such as `0 0 28 * *`.
+    /// Start of a recurring blackout, as a five-field cron expression such as `0 0 28 * *`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 256))]
     pub schedule: Option<String>,
-    /// How long it lasts, where it has a `schedule`; how long a backup is taken to last, where it is `fromDatabaseBackups` (absent: 1h).
+    /// Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
+    /// backup, which defaults to 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub duration: Option<Span>,
-    /// When it begins, where it happens once.
+    /// Start of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<Moment>,
-    /// When it ends, where it happens once.
+    /// End of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<Moment>,
-    /// `true`: it is open while a schedule of the database's own backups says that one runs.
+    /// If true, the blackout is in effect while a backup is due to be running according to the
+    /// database's own backup schedules.
     #[serde(default)]
     pub from_database_backups: bool,
-    /// `true`: what runs when it begins is stopped.
+    /// If true, experiments that are running when the blackout starts are stopped.
     #[serde(default)]
     pub halt_running: bool,
 }
