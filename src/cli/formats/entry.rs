@@ -1,4 +1,4 @@
-//! What findings are made of: an entry an object, and below it everything that is wrong with that.
+//! Entries and findings: each object has one entry, which lists all of its findings.
 
 use std::fmt::Write as _;
 
@@ -11,66 +11,68 @@ use crate::object::on_one_line;
 use crate::policy::{Enforcement, Violation};
 use crate::yaml::{Position, Positions};
 
-/// One object, or one input that could not be read.
+/// Result for one object or one unreadable input.
 #[derive(Debug, Clone)]
 pub struct Entry {
-    /// Where it begins.
+    /// Location of the start of the object.
     pub place: Place,
-    /// What it is, such as `PodChaos payments/kill-half`; empty for an input as a whole.
+    /// Display name, such as `PodChaos payments/kill-half`. Empty if the entry is about a whole
+    /// input.
     pub name: String,
-    /// What became of it.
+    /// Outcome for the object.
     pub ending: Ending,
-    /// Everything that is said of it, as people read it at a terminal.
+    /// Full explanation, as printed to a terminal.
     pub text: String,
-    /// What is wrong with it.
+    /// Problems found in the object.
     pub findings: Vec<Finding>,
 }
 
-/// What became of an entry.
+/// Outcome of an entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Ending {
-    /// It is as it should be; the word for how it is.
+    /// Passed. Holds the label to display.
     Fine(&'static str),
-    /// It is not, and the call ends with 1 for it.
+    /// Failed, so the command exits with code 1. Holds the label to display.
     Wrong(&'static str),
-    /// It could not be read.
+    /// The input could not be read.
     Unread,
-    /// It was not judged, for this reason.
+    /// Skipped without being judged. Holds the reason.
     LeftAside(String),
 }
 
-/// How much a finding weighs; the larger one comes first.
+/// Severity of a finding, ordered from lowest to highest. Reports list the highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// It is recorded.
+    /// Informational.
     Note,
-    /// Somebody should look.
+    /// Needs attention.
     Warning,
-    /// It keeps the object, or the call, from succeeding.
+    /// Fails the object or the command.
     Error,
 }
 
-/// One thing that is wrong.
+/// A single problem.
 #[derive(Debug, Clone)]
 pub struct Finding {
-    /// The word for machines.
+    /// Machine-readable reason.
     pub reason: String,
-    /// The word under which it is explained: the same, but for words that rules give themselves.
+    /// Reason under which the finding is documented. Equals `reason` unless a rule sets a custom
+    /// one.
     pub explained: &'static str,
-    /// How much it weighs.
+    /// Severity.
     pub weight: Weight,
-    /// Where the field stands that is wrong.
+    /// Location of the offending field.
     pub place: Place,
-    /// What is wrong, a sentence; below it, on lines of their own, what would be accepted and who asks for it.
+    /// One-sentence description, followed by separate lines for the remedy and the policy.
     pub message: String,
-    /// Whose limit it is and which field it is about, which stays the same while figures change.
+    /// The policy, limit and field concerned. Stable when values in the message change.
     pub source: String,
-    /// The exemption that lifts it, so that it does not count.
+    /// Name of the Exemption that lifts the finding, if any. A lifted finding does not count.
     pub lifted_by: Option<String>,
 }
 
 impl Ending {
-    /// The word for it.
+    /// Returns the label to display.
     #[must_use]
     pub fn word(&self) -> &'static str {
         match self {
@@ -82,7 +84,7 @@ impl Ending {
 }
 
 impl Entry {
-    /// Something of which nothing is said but what is wrong with it.
+    /// Creates an entry whose text consists of the messages of its findings.
     #[must_use]
     pub fn found(place: Place, name: &str, ending: Ending, findings: Vec<Finding>) -> Self {
         let text: Vec<&str> = findings.iter().map(|it| it.message.as_str()).collect();
@@ -95,34 +97,34 @@ impl Entry {
         }
     }
 
-    /// Whether it could be read.
+    /// Whether the input could be read.
     #[must_use]
     pub fn is_read(&self) -> bool {
         self.ending != Ending::Unread
     }
 
-    /// The words for what counts against it, each once.
+    /// Returns the distinct reasons of the findings that no Exemption lifts.
     #[must_use]
     pub fn reasons(&self) -> Vec<&str> {
         let counting = self.findings.iter().filter(|it| it.lifted_by.is_none());
         once(counting.map(|it| it.reason.as_str()))
     }
 
-    /// The most that any of its findings weighs which no exemption lifts.
+    /// Returns the highest severity among the findings that no Exemption lifts.
     #[must_use]
     pub fn weight(&self) -> Option<Weight> {
         let counting = self.findings.iter().filter(|it| it.lifted_by.is_none());
         counting.map(|it| it.weight).max()
     }
 
-    /// What was said of an object. Its fields stand at `positions`, where that is known.
+    /// Creates an entry from a verdict. Findings are located with `positions`, if available.
     #[must_use]
     pub fn judged(
         tree: &Tree,
         (source, positions): (&Source, Option<&Positions>),
         verdict: &Verdict,
     ) -> Self {
-        // What is judged of a recorded review is the object in it.
+        // For a recorded AdmissionReview, field paths are relative to the object inside it.
         let positions = positions.map(|it| it.below("request.object").unwrap_or(it));
         let place = |field: &str| {
             let begins = Position {
@@ -150,7 +152,7 @@ impl Entry {
         }
     }
 
-    /// An input that could not be read.
+    /// Creates an entry for an input that could not be read.
     #[must_use]
     pub fn unread(tree: &Tree, failure: &Failure) -> Self {
         let position = Position {
@@ -163,14 +165,14 @@ impl Entry {
         Self::found(place, "", Ending::Unread, vec![finding])
     }
 
-    /// Something that was left aside, and why.
+    /// Creates an entry for a skipped document.
     #[must_use]
     pub fn skipped(tree: &Tree, source: &Source, why: &str) -> Self {
         let ending = Ending::LeftAside(why.to_owned());
         Self::found(tree.start(source), "", ending, Vec::new())
     }
 
-    /// The same, with the finding that this database has no backups.
+    /// Adds the finding that this database has no backups.
     #[must_use]
     pub fn without_backups(mut self, found: &Unprotected) -> Self {
         let place = self.place.clone();
@@ -182,7 +184,7 @@ impl Entry {
 }
 
 impl Finding {
-    /// Something that is no violation of a policy: its word, and the same with what it is about.
+    /// Creates a finding that is not a policy violation.
     #[must_use]
     pub fn new(word: &'static str, weight: Weight, place: Place, message: &str) -> Self {
         Self {
@@ -231,7 +233,7 @@ impl Finding {
     }
 }
 
-/// A verdict as a terminal shows it, without colours; nothing of what was not judged.
+/// Renders a verdict as for a terminal, without colors. Empty if the object was not judged.
 fn said(verdict: &Verdict) -> String {
     if verdict.passed.is_some() {
         return String::new();

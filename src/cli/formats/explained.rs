@@ -1,90 +1,93 @@
-//! What reasons mean, from the page that explains them: whoever reads a finding elsewhere has no `docs` at hand.
+//! Explanations of reasons, embedded from the documentation because a reader of a finding in a CI
+//! system does not have `docs` available.
 
 use std::fmt::Write as _;
 
-/// The page on which every reason of a violation is explained.
+/// The page that explains every violation reason.
 const CHECKS: &str = include_str!("../../../docs/checks.md");
 
-/// What is found beside violations: the word, the page that tells more, and the explanation.
+/// Findings that are not policy violations: reason, documentation page and explanation.
 const BESIDE: [(&str, &str, &str); 10] = [
     (
         "InputUnreadable",
         "report.md",
-        "An input cannot be read, so that nothing in it was judged.\n\n\
-         *Why:* what nobody has read may cause any chaos. *Fix:* correct what the message names; it says what \
-         stands there and what would be accepted.",
+        "An input could not be read, so nothing in it was judged.\n\n*Why:* an unchecked input \
+         may contain any chaos object. *Fix:* correct the input; the message shows what was \
+         found and what is accepted.",
     ),
     (
         "NoBackups",
         "backups.md",
-        "A database has no backups.\n\n\
-         *Why:* a backup is the last way back when an experiment goes wrong, or anything else does. *Fix:* give it \
-         some, or [BackupDefaults](backups.md) that do.",
+        "A database has no backups.\n\n*Why:* a backup is the last way to recover from a failed \
+         experiment or any other incident. *Fix:* configure backups, or add \
+         [BackupDefaults](backups.md) that do.",
     ),
     (
         "NewlyDenied",
         "reviews.md",
-        "A chaos object is denied by the newer version of the policies, and was not by the older one.\n\n\
-         *Why:* whoever runs it will be surprised. *Fix:* loosen the limit that the message names, or change the \
-         object; where it is meant so, review with `--fail-on allowed`.",
+        "The new version of the policies denies a chaos object that the old version \
+         allowed.\n\n*Why:* users who run it will get an unexpected denial. *Fix:* loosen the \
+         limit named in the message, or change the object; if the denial is intended, review \
+         with `--fail-on allowed`.",
     ),
     (
         "NewlyAllowed",
         "reviews.md",
-        "A chaos object is allowed by the newer version of the policies, and was denied by the older one.\n\n\
-         *Why:* what nobody could run before can be run now. *Fix:* tighten the limit again; where it is meant so, \
-         review with `--fail-on denied`.",
+        "The new version of the policies allows a chaos object that the old version \
+         denied.\n\n*Why:* an experiment that was blocked can now run. *Fix:* tighten the limit \
+         again; if the change is intended, review with `--fail-on denied`.",
     ),
     (
         "OtherReasons",
         "reviews.md",
-        "A chaos object is denied or allowed as before, and other limits are not kept.\n\n\
-         *Why:* whoever reads the denial reads another one. *Fix:* none is needed.",
+        "A chaos object is still denied or still allowed, but violates different \
+         limits.\n\n*Why:* users will see a different message. *Fix:* none needed.",
     ),
     (
         "LimitUnused",
         "reviews.md",
-        "Every chaos object that was judged keeps a limit or rule.\n\n\
-         *Why:* it may be meant for what comes, or be wider than anybody needs. *Fix:* none is needed where it is \
-         meant so.",
+        "No chaos object that was judged violates this limit or rule.\n\n*Why:* it may be meant \
+         for future experiments, or be looser than necessary. *Fix:* none needed if this is \
+         intended.",
     ),
     (
         "LimitShadowed",
         "reviews.md",
-        "A limit or rule never denies alone.\n\n\
-         *Why:* nothing that was judged would change without it. *Fix:* keep one of the two that the message names.",
+        "A limit or rule only denies objects that another one also denies.\n\n*Why:* removing \
+         it would not change the decision on any object that was judged. *Fix:* keep only one \
+         of the two named in the message.",
     ),
     (
         "ExemptionIdle",
         "reviews.md",
-        "An exemption has expired, or lifts nothing that was judged.\n\n\
-         *Why:* a permission that nobody uses is one that nobody watches. *Fix:* delete it.",
+        "An Exemption has expired, or lifts no violation of any object that was \
+         judged.\n\n*Why:* unused permissions tend to go unmonitored. *Fix:* delete it.",
     ),
     (
         "TestFailed",
         "policy-tests.md",
-        "A test of policies expects something else than is said.\n\n\
-         *Why:* a policy does not say what it is meant to. *Fix:* change the policy, or what the test expects: \
-         `firebreak test --update` writes that anew.",
+        "The verdict in a policy test differs from the expected one.\n\n*Why:* a policy does \
+         not behave as intended. *Fix:* change the policy or the expectation; `firebreak test \
+         --update` rewrites expectations.",
     ),
     (
         "LimitUntested",
         "policy-tests.md",
-        "No test breaks a limit or rule.\n\n\
-         *Why:* it may be lost without anybody noticing. *Fix:* add a test with an object that it denies.",
+        "No test violates this limit or rule.\n\n*Why:* it could be removed without any test \
+         failing. *Fix:* add a test with an object that it denies.",
     ),
 ];
 
-/// What a reason means, why it is checked, and how to go on.
+/// Documentation of a reason: what it means, why it is checked and how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Explanation {
-    /// The page that tells it, and the place on it.
+    /// Documentation page, with an anchor if there is one.
     page: String,
-    /// The explanation, with links from within `docs`.
+    /// Markdown text, with links relative to `docs`.
     text: &'static str,
 }
 
-/// The explanation of a reason; nothing for a word that is none.
+/// Returns the explanation of a reason, or `None` if the reason is unknown.
 #[must_use]
 pub fn explanation(reason: &str) -> Option<Explanation> {
     let beside = BESIDE.iter().find(|(name, ..)| *name == reason);
@@ -102,14 +105,14 @@ pub fn explanation(reason: &str) -> Option<Explanation> {
 }
 
 impl Explanation {
-    /// What it means, a sentence.
+    /// Returns the one-sentence summary.
     #[must_use]
     pub fn meaning(&self) -> String {
         let text = self.plain();
         text.split("\n\n").next().unwrap_or_default().to_owned()
     }
 
-    /// Everything, as plain text.
+    /// Returns the full explanation as plain text.
     #[must_use]
     pub fn plain(&self) -> String {
         let text = linked(self.text, None).replace(['*', '`'], "");
@@ -117,20 +120,21 @@ impl Explanation {
         paragraphs.collect::<Vec<_>>().join("\n\n")
     }
 
-    /// Everything, as Markdown; its links lead to `docs`, where somebody said where that is.
+    /// Returns the full explanation as Markdown. Links are kept only if the base URL `docs` is
+    /// given.
     #[must_use]
     pub fn markdown(&self, docs: Option<&str>) -> String {
         linked(self.text, docs)
     }
 
-    /// Where it can be read.
+    /// Returns the URL of the explanation under the base URL `docs`.
     #[must_use]
     pub fn link(&self, docs: &str) -> String {
         format!("{docs}/{}", self.page)
     }
 }
 
-/// A text with its links made whole, or with their words alone where nobody knows where they lead.
+/// Makes the links in `text` absolute, or replaces each with its label if there is no base URL.
 fn linked(text: &str, docs: Option<&str>) -> String {
     let (mut linked, mut rest) = (String::new(), text);
     while let Some((before, words, target, after)) = link(rest) {
@@ -144,7 +148,7 @@ fn linked(text: &str, docs: Option<&str>) -> String {
     linked + rest
 }
 
-/// What stands before the next link, its words, its target, and what follows.
+/// Splits `text` at the next link into prefix, label, target and remainder.
 fn link(text: &str) -> Option<(&str, &str, &str, &str)> {
     let (before, after) = text.split_once("](")?;
     let (before, words) = before.rsplit_once('[')?;

@@ -1,7 +1,8 @@
-//! Workflow commands of GitHub: lines of a job's log that become annotations of the change.
+//! GitHub Actions workflow commands: log lines that become annotations.
 //!
-//! GitHub shows ten of each kind that a step writes, and drops the others. So what weighs most is written
-//! first, something of every object before the rest of any; what is over is written as lines of the log.
+//! GitHub shows ten annotations of each level per step and drops the rest. Findings are therefore
+//! written by descending severity, with the first finding of every object before the second of any.
+//! Findings over the limit are written as plain log lines.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use super::place::Place;
 use super::{Finding, Findings, Marked, Weight, visible};
 use crate::cli::shown::harmless;
 
-/// How many annotations of a kind GitHub shows for a step.
+/// Number of annotations of each level that GitHub shows per step.
 const MOST: usize = 10;
 
 pub(super) fn written(findings: &Findings) -> String {
@@ -30,13 +31,13 @@ pub(super) fn written(findings: &Findings) -> String {
     summary.extend(findings.remarks.iter().cloned());
     if !lines.is_empty() {
         let more = lines.lines().count();
-        summary.push(format!("{more} more are in the log of this step"));
+        summary.push(format!("{more} more in the log of this step"));
     }
     let (title, summary) = (property(findings.command), data(&summary.join("\n")));
     format!("{commands}::notice title={title}::{summary}\n{lines}")
 }
 
-/// How many annotations may still be written. The summary is one too.
+/// Returns the number of annotations available for each severity. The summary uses one notice.
 fn room() -> BTreeMap<Weight, usize> {
     let kinds = [Weight::Error, Weight::Warning].map(|it| (it, MOST));
     kinds
@@ -45,7 +46,8 @@ fn room() -> BTreeMap<Weight, usize> {
         .collect()
 }
 
-/// The findings that count, errors first, and of these the first of each object before the second of any.
+/// Returns the findings that no Exemption lifts, errors first. Within a severity, the first finding
+/// of every object comes before the second of any.
 fn by_weight<'a, 'b>(marked: &'b [Marked<'a>]) -> Vec<&'b Marked<'a>> {
     let objects = marked.chunk_by(|a, b| std::ptr::eq(a.entry, b.entry));
     let ranked = objects.flat_map(|all| {
@@ -60,7 +62,7 @@ fn by_weight<'a, 'b>(marked: &'b [Marked<'a>]) -> Vec<&'b Marked<'a>> {
 fn command(marked: &Marked<'_>) -> String {
     let Finding { place, message, .. } = marked.finding;
     let Place { file, line, column } = place;
-    // Standard input is in no repository.
+    // Standard input has no path in the repository.
     let place = match file.as_str() {
         "-" => String::new(),
         file => format!("file={},line={line},col={column},", property(file)),
@@ -70,7 +72,8 @@ fn command(marked: &Marked<'_>) -> String {
     format!("::{kind} {place}title={title}::{}", data(message))
 }
 
-/// The same as a line that is no command, wherever the runner looks for one.
+/// Formats a finding as a plain log line, escaped so that the runner finds no command anywhere in
+/// it.
 fn line(marked: &Marked<'_>) -> String {
     let Finding { place, message, .. } = marked.finding;
     let text = format!(
@@ -99,13 +102,13 @@ fn kind(weight: Weight) -> &'static str {
     }
 }
 
-/// What stands behind the second `::` of a command.
+/// Escapes the message of a command, which follows the second `::`.
 fn data(text: &str) -> String {
     let text = text.replace('%', "%25");
     text.replace('\r', "%0D").replace('\n', "%0A")
 }
 
-/// The value of a property of a command.
+/// Escapes a property value of a command.
 fn property(text: &str) -> String {
     data(text).replace(':', "%3A").replace(',', "%2C")
 }

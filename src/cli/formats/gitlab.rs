@@ -1,4 +1,4 @@
-//! GitLab's code quality report, which stands beside the changes of a merge request.
+//! GitLab code quality report, shown next to the diff of a merge request.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use crate::cli::shown::harmless_json;
 
 pub(super) fn written(findings: &Findings) -> String {
     let marked = findings.marked();
-    // There is no word here for what an exemption lifts.
+    // The format cannot represent a finding that an Exemption lifts.
     let counting = marked.iter().filter(|it| it.finding.lifted_by.is_none());
     let issues: Value = counting.map(issue).collect();
     harmless_json(&format!("{issues:#}\n"))

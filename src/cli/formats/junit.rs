@@ -1,10 +1,11 @@
-//! JUnit XML: a suite a file, a case an object. Those who read it agree on little more than these elements.
+//! JUnit XML with one suite per file and one case per object. Consumers agree on little beyond the
+//! elements used here.
 
 use std::fmt::Write as _;
 
 use super::{Ending, Entry, Findings, visible};
 
-/// Some readers add up times and stumble over a case without one. A verdict takes none worth telling.
+/// Some consumers sum up durations and fail on a case without one. A verdict takes negligible time.
 const TIME: &str = "time=\"0\"";
 
 pub(super) fn written(findings: &Findings) -> String {
@@ -76,11 +77,12 @@ fn output(said: &str) -> String {
 fn element(text: &str) -> String {
     let text = visible(text).replace('&', "&amp;");
     let text = text.replace('<', "&lt;").replace('>', "&gt;");
-    // With two of these begins an order to whoever runs a pipeline, should it print this into its log.
+    // `##` and `::` would start a CI runner command if the report were printed to a job log.
     text.replace("##", "#&#35;").replace("::", ":&#58;")
 }
 
-/// A text between quotes. Its lines would be joined, were their ends not spelled.
+/// Escapes an attribute value. Newlines are encoded, because XML parsers would replace them with
+/// spaces.
 fn attribute(text: &str) -> String {
     element(text).replace('"', "&quot;").replace('\n', "&#10;")
 }

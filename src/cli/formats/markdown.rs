@@ -1,5 +1,5 @@
-//! A comment for a pull request: what is denied in a short table, and all that is said of it folded below. Whoever writes
-//! Markdown of their own marks the text of others as it is marked here.
+//! Markdown for a pull request comment: a short table of denials, followed by collapsed details.
+//! Commands that write their own Markdown use the helpers here to escape untrusted text.
 
 use std::cmp::Reverse;
 use std::fmt::Write as _;
@@ -8,20 +8,20 @@ use super::explained::explanation;
 use super::{Ending, Entry, Finding, Findings, once, visible};
 use crate::cli::shown::harmless;
 
-/// How many characters a comment has at most. GitHub takes 65,536.
+/// Maximum length of a comment in characters. GitHub accepts 65,536.
 const LONGEST: usize = 60_000;
 
-/// How many of them the table takes at most.
+/// Maximum length of the table in characters.
 const TABLE: usize = 20_000;
 
-/// How many are kept for what is said at the end.
+/// Characters reserved for the footer.
 const END: usize = 3_000;
 
-/// How long a text may be within the table, and what is said of one object.
+/// Maximum lengths, in characters, of a table cell and of the details of one object.
 const CELL: usize = 200;
 const DETAILS: usize = 20_000;
 
-/// A comment that is being written, within its bounds.
+/// Builder of a comment that tracks its length in characters.
 struct Comment {
     text: String,
     length: usize,
@@ -35,11 +35,11 @@ pub(super) fn written(findings: &Findings) -> String {
         text: String::new(),
         length: 0,
     };
-    // The first line lets whoever posts it find the comment of last time.
+    // The first line is a marker by which a CI job can find its previous comment.
     let (command, counts) = (findings.command, &findings.counts);
     comment.add(&format!("<!-- {command} -->\n**{command}**: {counts}\n"));
     if !told.is_empty() {
-        comment.add("\n| | object | place | reasons |\n|---|---|---|---|\n");
+        comment.add("\n| | object | location | reasons |\n|---|---|---|---|\n");
         let docs = findings.docs.as_deref();
         let left = comment.fill(TABLE, told.iter().map(|it| row(it, docs)));
         comment.tell(left, "more rows");
@@ -60,7 +60,7 @@ impl Comment {
         self.length += part.chars().count();
     }
 
-    /// Adds what still fits below `longest` characters, and tells how many parts do not.
+    /// Appends the parts that fit within `max_length` characters. Returns how many were omitted.
     fn fill(&mut self, longest: usize, parts: impl Iterator<Item = String>) -> usize {
         let mut left = 0;
         for part in parts {
@@ -75,7 +75,7 @@ impl Comment {
 
     fn tell(&mut self, left: usize, what: &str) {
         if left > 0 {
-            let why = "would not fit here: the command tells them without `--format`";
+            let why = "omitted for length; run the command without `--format` to see all of them";
             self.add(&format!("\n{left} {what} {why}.\n"));
         }
     }
@@ -95,7 +95,8 @@ fn row(entry: &Entry, docs: Option<&str>) -> String {
     )
 }
 
-/// The words for what is wrong, those that count apart from those that each exemption lifts.
+/// Formats the reasons of an entry, separating those that count from those that each Exemption
+/// lifts.
 fn reasons(entry: &Entry, docs: Option<&str>) -> String {
     let parts = once(entry.findings.iter().map(|it| &it.lifted_by));
     let parts = parts.into_iter().map(|exemption| {
@@ -110,7 +111,7 @@ fn reasons(entry: &Entry, docs: Option<&str>) -> String {
     parts.collect::<Vec<_>>().join("; ")
 }
 
-/// The word of a finding, with a link to what it means where somebody said where that can be read.
+/// Formats the reason of a finding, linked to its explanation if the base URL `docs` is given.
 fn reason(finding: &Finding, docs: Option<&str>) -> String {
     let word = inert(&finding.reason);
     let link = docs.zip(explanation(finding.explained));
@@ -135,8 +136,9 @@ fn details(entry: &Entry) -> String {
     format!("<details><summary>{title}</summary>\n\n{text}\n</details>\n")
 }
 
-/// A text in this language, within a fence that is longer than any in it. It stands as it is, but for orders to whoever
-/// runs a pipeline: nothing can be spelled there.
+/// Wraps `text` in a fenced code block whose fence is longer than any run of backticks in it.
+/// Character references do not work inside a fence, so the text is left as is, except that CI
+/// runner commands are neutralized.
 #[must_use]
 pub fn fenced(language: &str, text: &str) -> String {
     let text = harmless(text);
@@ -145,14 +147,15 @@ pub fn fenced(language: &str, text: &str) -> String {
     format!("{fence}{language}\n{text}\n{fence}\n")
 }
 
-/// A name of others. Within code nobody is called by an `@`, and no number becomes a link.
+/// Formats an untrusted name as inline code, where `@` mentions no user and numbers are not
+/// autolinked.
 #[must_use]
 pub fn code(text: &str) -> String {
     format!("<code>{}</code>", inert(text))
 }
 
-/// A text that stands for itself in a cell, in a line and within HTML: every sign that could mean more is
-/// spelled by its number.
+/// Escapes `text` for a table cell, a line or HTML. Every character that could be markup is written
+/// as a numeric character reference.
 #[must_use]
 pub fn inert(text: &str) -> String {
     let mut inert = String::new();
@@ -168,7 +171,7 @@ pub fn inert(text: &str) -> String {
     inert
 }
 
-/// The beginning of a text, and a sign where there was more.
+/// Truncates `text` to `max_length` characters, and appends an ellipsis if anything was cut.
 #[must_use]
 pub fn shortened(text: &str, longest: usize) -> String {
     match text.char_indices().nth(longest) {

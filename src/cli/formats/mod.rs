@@ -1,7 +1,7 @@
-//! Findings in the forms that pipelines show: annotations, alerts, tests, comments.
+//! Output formats for CI systems: annotations, code scanning alerts, test reports and comments.
 //!
-//! Whoever judges makes [`Findings`] of what it has to tell, and every form is made of those alone, so that
-//! none tells more or less than the others. They hold names and sentences, and no objects.
+//! A command converts its results to [`Findings`], and every format is rendered from that alone, so
+//! all formats report the same things. Findings contain names and messages, never whole objects.
 
 pub mod entry;
 pub mod explained;
@@ -22,27 +22,27 @@ use super::Format;
 pub use crate::object::visible;
 pub use entry::{Ending, Entry, Finding, Weight};
 
-/// A form in which findings are written.
+/// Output format for a CI system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Form {
-    /// For code scanning: SARIF 2.1.0.
+    /// SARIF 2.1.0, for code scanning.
     Sarif,
-    /// For reports of tests: JUnit XML.
+    /// JUnit XML, for test reports.
     Junit,
-    /// For annotations of GitHub: commands in the log of a job.
+    /// GitHub Actions workflow commands, shown as annotations.
     Github,
-    /// For merge requests of GitLab: a code quality report.
+    /// GitLab code quality report, for merge requests.
     Gitlab,
-    /// For a comment on a pull request.
+    /// Markdown, for a pull request comment.
     Markdown,
 }
 
-/// How a command writes what it finds.
+/// Value of `--format` for commands that support the CI formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Written {
-    /// For whoever called it.
+    /// Text or JSON.
     Plain(Format),
-    /// For a pipeline.
+    /// A format for a CI system.
     In(Form),
 }
 
@@ -73,35 +73,35 @@ impl ValueEnum for Written {
     }
 }
 
-/// What a call has to tell.
+/// Results of one command invocation.
 #[derive(Debug, Default)]
 pub struct Findings {
-    /// The command that tells it, such as `firebreak check`.
+    /// The command, such as `firebreak check`.
     pub command: &'static str,
-    /// Every object and every input that could not be read, in order of file and line.
+    /// One entry for each object and each unreadable input, sorted by file and line.
     pub entries: Vec<Entry>,
-    /// How many there are of each kind, on one line.
+    /// One-line summary with the count of each outcome.
     pub counts: String,
-    /// What else is said of the call as a whole, a line each.
+    /// Notes about the invocation as a whole, one per line.
     pub remarks: Vec<String>,
-    /// The address at which the folder `docs` can be read, without a slash at its end.
+    /// Base URL of the `docs` directory, without a trailing slash.
     pub docs: Option<String>,
 }
 
-/// A finding with its entry, and what tells it from all others.
+/// A finding with its entry and a unique fingerprint.
 #[derive(Debug, Clone)]
 struct Marked<'a> {
     entry: &'a Entry,
     finding: &'a Finding,
-    /// Stays the same while lines and figures change.
+    /// Stable when line numbers or values in the message change.
     fingerprint: String,
 }
 
 impl Findings {
-    /// Writes everything in this form.
+    /// Writes the findings in the given format.
     ///
     /// # Errors
-    /// When it cannot be written.
+    /// Fails if the output cannot be written.
     pub fn write(&self, out: &mut dyn Write, form: Form) -> io::Result<()> {
         let text = match form {
             Form::Sarif => sarif::written(self),
@@ -133,7 +133,7 @@ impl Findings {
     }
 }
 
-/// The same items without those that were there before.
+/// Removes duplicates, keeping the first occurrence of each item.
 fn once<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
     let mut once = Vec::new();
     for item in items {
@@ -144,7 +144,8 @@ fn once<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
     once
 }
 
-/// FNV-1a: the same on every machine and in every version. Nobody is kept from guessing a text by it.
+/// FNV-1a hash, which is stable across machines and versions. It is not cryptographic and does not
+/// hide its input.
 fn digest(text: &str) -> String {
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))

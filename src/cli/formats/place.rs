@@ -1,29 +1,30 @@
-//! Places in files, as the repository names the files: that is how pipelines find them again.
+//! File locations relative to the repository root, which is how CI systems identify files.
 
 use std::path::{Path, PathBuf};
 
 use crate::cli::report::Source;
 use crate::yaml::Position;
 
-/// A place in a file.
+/// A location in a file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
-    /// The file from the root of its repository, with `/` between the parts; outside of it as it was named.
+    /// Path relative to the repository root, with `/` as separator. A file outside the repository
+    /// keeps the path it was given with.
     pub file: String,
-    /// The line, from 1; the first where it is not known.
+    /// 1-based line; 1 if unknown.
     pub line: usize,
-    /// The column in characters, from 1; the first where it is not known.
+    /// 1-based column in characters; 1 if unknown.
     pub column: usize,
 }
 
-/// Where files are looked for: a repository, else the working directory.
+/// Base directory of reported paths: the repository root, or else the working directory.
 #[derive(Debug, Clone, Default)]
 pub struct Tree {
     root: Option<PathBuf>,
 }
 
 impl Tree {
-    /// The repository that the working directory is in.
+    /// Finds the repository that contains the working directory.
     #[must_use]
     pub fn here() -> Self {
         let here = std::env::current_dir().and_then(|it| it.canonicalize());
@@ -35,7 +36,7 @@ impl Tree {
         Self { root }
     }
 
-    /// A place in a file that was given as `file`.
+    /// Returns the location of a position in `file`, which is a path as the user gave it.
     #[must_use]
     pub fn place(&self, file: &str, Position { line, column }: Position) -> Place {
         Place {
@@ -45,7 +46,8 @@ impl Tree {
         }
     }
 
-    /// Where something begins. What was read of a live cluster is in no file, as standard input is.
+    /// Returns the location at which an object starts. Objects from a live cluster have no file and
+    /// are reported as `-`, like standard input.
     #[must_use]
     pub fn start(&self, Source { file, line }: &Source) -> Place {
         let file = if file.is_empty() { "-" } else { file.as_str() };
@@ -58,8 +60,8 @@ impl Tree {
         )
     }
 
-    /// The file from the root. Folders are followed to where they really are; the file itself is not, for
-    /// a link has a name in the repository too.
+    /// Returns the path of `file` relative to the root. Symlinks in its directories are resolved,
+    /// but the file itself is not, because a symlink has its own path in the repository.
     fn below(&self, file: &str) -> Option<String> {
         let path = Path::new(file);
         let folder = path.parent().filter(|_| file != "-")?;

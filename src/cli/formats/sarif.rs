@@ -1,4 +1,4 @@
-//! SARIF 2.1.0: findings for code scanning. The rules are the reasons, each with what it means.
+//! SARIF 2.1.0 output for code scanning. Each reason becomes a SARIF rule with its explanation.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -12,8 +12,8 @@ use crate::cli::shown::harmless_json;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// The name of our fingerprints. The one that GitHub reads, `primaryLocationLineHash`, is left to its own
-/// uploader, which warns of every value that it has not made itself.
+/// Key of firebreak's fingerprints. GitHub reads `primaryLocationLineHash`, but that is left to its
+/// uploader, which warns about every value that it did not compute itself.
 const FINGERPRINT: &str = "firebreak/v1";
 
 pub(super) fn written(findings: &Findings) -> String {
@@ -65,7 +65,7 @@ fn result(marked: &Marked<'_>, rule: Option<usize>) -> Value {
         "message": {"text": message(entry, finding)},
         "locations": [{"physicalLocation": location(&finding.place)}],
         "partialFingerprints": {FINGERPRINT: marked.fingerprint},
-        // Where one result has them, all must.
+        // If any result has `suppressions`, all results must.
         "suppressions": suppressions(finding),
     });
     if !entry.name.is_empty() {
@@ -83,7 +83,8 @@ fn level(weight: Weight) -> &'static str {
     }
 }
 
-/// What is wrong with what. In a message `[a](1)` would be a link to another place.
+/// Formats the message of a result. `[a](1)` is broken up, because SARIF would treat it as a link
+/// to another location.
 fn message(entry: &Entry, finding: &Finding) -> String {
     let text = match entry.name.as_str() {
         "" => finding.message.clone(),
@@ -103,7 +104,7 @@ fn location(Place { file, line, column }: &Place) -> Value {
     })
 }
 
-/// A file as a reference, relative where the file is.
+/// Converts a path to a URI reference, which is relative if the path is.
 fn address(file: &str) -> String {
     let mut address = if file.starts_with('/') {
         "file://".to_owned()

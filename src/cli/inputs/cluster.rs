@@ -1,4 +1,4 @@
-//! Which cluster a command means: a live one, one that was recorded, or the one that its manifests describe.
+//! Selects the cluster state: a live cluster, a recorded world, or the input manifests themselves.
 
 use std::path::{Path, PathBuf};
 
@@ -12,52 +12,55 @@ use crate::inventory::{Cluster, Inventory, Origin};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
-/// What is said of a path that is to be judged and lies in the world.
-const WITHIN: &str =
-    "a part of --world, where nothing is judged, expected a --world that does not hold it";
+/// Error for an input path that is inside the world.
+const WITHIN: &str = "path is inside --world, whose objects are not judged; expected a --world that does not contain it";
 
-/// The same of a folder around the world.
+/// Error for an input directory that contains only the world.
 const NOTHING_ELSE: &str =
-    "nothing in it but --world, where nothing is judged, expected something beside that";
+    "directory contains only --world, whose objects are not judged; expected other manifests in it";
 
-/// Arguments that say which cluster is meant.
+/// Arguments that select the cluster.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Meant {
-    /// The cluster: files or directories of `kubectl get -o yaml` or `firebreak snapshot`. Without it
-    /// and without a live cluster the manifests among PATHS are the world
+    /// Files or directories with the cluster state, from `kubectl get -o yaml` or
+    /// `firebreak snapshot`. If neither this nor a live cluster is given, the manifests in PATHS
+    /// are used as the world
     #[arg(long)]
     pub world: Vec<String>,
-    /// The live cluster, where one is meant.
+    /// Arguments that select a live cluster.
     #[command(flatten)]
     pub live: Live,
 }
 
 impl Meant {
-    /// Whether it is a live one.
+    /// Whether a live cluster is selected.
     ///
     /// # Errors
-    /// When two are named, or none is and it is said who reads it.
+    /// Fails if `--world` is combined with a live cluster, or `--read-as` is given without one.
     pub fn is_live(&self) -> anyhow::Result<bool> {
         let live = self.live.is_asked()?;
         if live && !self.world.is_empty() {
-            bail!("--world beside --context or --kubeconfig are two clusters, expected one");
+            bail!(
+                "--world cannot be combined with --context or --kubeconfig, expected only one cluster"
+            );
         }
         Ok(live)
     }
 
-    /// Whether none is, so that nothing is known but what manifests tell.
+    /// Whether no cluster is selected, so that the manifests are the only source of state.
     ///
     /// # Errors
-    /// As for [`Self::is_live`].
+    /// See [`Self::is_live`].
     pub fn is_absent(&self) -> anyhow::Result<bool> {
         Ok(!self.is_live()? && self.world.is_empty())
     }
 
-    /// The cluster, and the policies in it where they are `policed`. Where none is named it is what the
-    /// manifests describe, whose policies are taken out of them.
+    /// Reads the cluster and its policies; those of a live cluster only if `with_policies` is set.
+    /// If no cluster is selected, it is built from `manifests`, and the policies are removed from
+    /// them.
     ///
     /// # Errors
-    /// When it cannot be read.
+    /// Fails if the cluster cannot be read.
     pub fn read(
         &self,
         manifests: &mut Reading,
@@ -75,7 +78,8 @@ impl Meant {
     }
 }
 
-/// The cluster that these manifests tell, and the policies among them, which are not judged.
+/// Builds an inventory from manifests. Policies are removed from `source` and returned separately,
+/// because they are not judged.
 #[must_use]
 pub fn told(source: &mut Reading, origin: Origin) -> (Inventory, Permitted) {
     let permitted = Permitted {
@@ -85,27 +89,27 @@ pub fn told(source: &mut Reading, origin: Origin) -> (Inventory, Permitted) {
     (inventory(source, origin), permitted)
 }
 
-/// Everything that was recorded of a world.
+/// Reads all manifests of a recorded world.
 ///
 /// # Errors
-/// When something of it cannot be read.
+/// Fails if any of them cannot be read.
 pub fn recorded(reader: &Reader<'_>, paths: &[String]) -> anyhow::Result<Reading> {
     let reader = reader.of_worlds();
     let world = reader.read(paths, &mut std::io::stdin().lock());
-    world.whole().context("the world cannot be read")
+    world.whole().context("failed to read world")
 }
 
-/// The cluster that was recorded in these files.
+/// Reads the inventory of a recorded world.
 ///
 /// # Errors
-/// When one of them cannot be read.
+/// Fails if any of its files cannot be read.
 pub fn world(reader: &Reader<'_>, paths: &[String]) -> anyhow::Result<Inventory> {
     let world = recorded(reader, paths)?;
     Ok(inventory(&world, Origin::Recorded))
 }
 
-/// Leaves out what lies in the world: that is not judged but believed. A path that was named and of which nothing else is
-/// left cannot be judged, and is a failure.
+/// Removes the inputs that are part of the world, which is trusted rather than judged. An input
+/// path with nothing left to judge is recorded as a failure.
 pub fn believed(given: &mut Reading, paths: &[String], world: &[String]) {
     let canonical = |path: &String| Path::new(path).canonicalize().ok();
     let roots: Vec<PathBuf> = world.iter().filter_map(canonical).collect();
@@ -120,7 +124,7 @@ pub fn believed(given: &mut Reading, paths: &[String], world: &[String]) {
     };
     given.manifests.retain(|it| judged(Path::new(&it.file)));
     given.skipped.retain(|it| judged(Path::new(&it.file)));
-    // The world is read by itself, where more can be read.
+    // The world is read separately, with a higher size limit.
     given.failures.retain(|it| judged(Path::new(&it.file)));
     let unjudged = |path: &Path| {
         if !judged(path) {
@@ -140,15 +144,15 @@ pub fn believed(given: &mut Reading, paths: &[String], world: &[String]) {
     given.failures.extend(believed);
 }
 
-/// Takes out what the rest is judged by.
+/// Removes and returns the objects that others are judged by.
 fn take_policies(reading: &mut Reading) -> Vec<Object> {
     let rules = |it: &mut Manifest| is_rule(&it.object);
     let taken = reading.manifests.extract_if(.., rules);
     taken.map(|manifest| manifest.object).collect()
 }
 
-/// The inventory of these manifests, of which nothing that is ours is a part. In a recorded world a chaos object is a
-/// live experiment.
+/// Builds the inventory of these manifests, ignoring firebreak's own kinds. In a recorded world, a
+/// chaos object counts as a live experiment.
 #[must_use]
 pub fn inventory(reading: &Reading, origin: Origin) -> Inventory {
     let objects = reading.manifests.iter().map(|it| &it.object);

@@ -1,4 +1,4 @@
-//! How databases are asked about: with what manifests tell, or with what a live cluster answers.
+//! Evaluates the backups of databases, in the context of either manifests or a live cluster.
 
 use super::Subject;
 use super::live::Live;
@@ -12,50 +12,50 @@ use crate::object::Object;
 use crate::request::{Request, User};
 use crate::webhook::backup::Injector;
 
-/// What tells what is around databases.
+/// Source of the objects that the backups of databases depend on.
 pub enum Sight {
-    /// Manifests.
+    /// Manifests read from files.
     Files(Box<Vicinity>),
-    /// A live cluster, and what was listed of it.
+    /// A live cluster, with the objects already listed from it.
     Cluster(Live, Box<Beside>),
 }
 
-/// A database that is asked about.
+/// A database with the context needed to evaluate its backups.
 pub struct Asked<'a> {
     /// The database.
     pub subject: &'a Subject,
-    /// The defaults.
+    /// The compiled BackupDefaults.
     pub defaults: &'a Defaults,
-    /// What is known around it.
+    /// Schema of the database and the cluster state that it depends on.
     pub known: &'a Known<'a>,
     vicinity: Option<&'a Vicinity>,
 }
 
 impl Asked<'_> {
-    /// What was assumed on the way here, since manifests do not tell it.
+    /// Returns the assumptions made so far about state that the manifests do not contain.
     #[must_use]
     pub fn assumed(&self) -> Vec<String> {
         self.vicinity.map(Vicinity::assumed).unwrap_or_default()
     }
 
-    /// Whether its definition could be given and was not.
+    /// Whether the input is manifests and the CRD of the database is not among them.
     #[must_use]
     pub fn is_undefined(&self) -> bool {
         self.vicinity.is_some() && self.known.schema.is_none()
     }
 }
 
-/// Tells something of a database; nothing of what is none.
+/// Function that inspects a database. Returns `None` for objects that are not databases.
 pub type Tell<T> = fn(&Asked<'_>) -> Option<T>;
 
 impl Sight {
-    /// What a live cluster tells.
+    /// Creates a source for a live cluster.
     #[must_use]
     pub fn of(live: &Live, cluster: &Cluster) -> Self {
         Self::Cluster(live.clone(), Box::new(Beside::of(cluster)))
     }
 
-    /// The databases that a live cluster has.
+    /// Returns the databases of a live cluster. Empty for manifests.
     #[must_use]
     pub fn databases(&self) -> Vec<Subject> {
         let Self::Cluster(_, beside) = self else {
@@ -69,10 +69,10 @@ impl Sight {
         all.flatten().map(subject).collect()
     }
 
-    /// What is told of each database among the subjects.
+    /// Calls `inspect` for each database among the subjects.
     ///
     /// # Errors
-    /// When the live cluster cannot be reached any more.
+    /// Fails if the live cluster is no longer reachable.
     pub fn tell<T>(
         &self,
         subjects: &[Subject],
@@ -102,7 +102,7 @@ impl Sight {
     }
 }
 
-/// What is told of each database among the subjects, by what manifests tell.
+/// Calls `inspect` for each database among the subjects, using manifests as context.
 fn by_files<T>(
     subjects: &[Subject],
     defaults: &Defaults,

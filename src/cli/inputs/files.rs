@@ -1,36 +1,37 @@
-//! Which files an argument means, and their text.
+//! Expands path arguments into files and reads them.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// How many bytes a file may have.
+/// Maximum size of a file in bytes.
 const LARGEST_FILE: u64 = 256 << 20;
 
-/// The endings of files with manifests.
+/// File extensions of manifests.
 pub const MANIFESTS: &[&str] = &["yaml", "yml", "json"];
 
-/// What was found behind an argument.
+/// Result of walking a directory.
 #[derive(Debug, Default)]
 pub struct Found {
     /// Files, sorted by path.
     pub files: Vec<PathBuf>,
-    /// Directories and links that could not be followed.
+    /// Directories that could not be read and symlinks that could not be followed.
     pub failures: Vec<(PathBuf, io::Error)>,
 }
 
-/// The manifests below a directory, its subdirectories and what they link to, each directory once.
-/// Hidden files and directories are left out.
+/// Finds the manifests in a directory, recursively and following symlinks. Each directory is
+/// visited once. Hidden files and directories are skipped.
 #[must_use]
 pub fn below(directory: &Path) -> Found {
     with_endings(directory, MANIFESTS)
 }
 
-/// The files that arguments mean, in their order: themselves, or those with these endings below them.
+/// Expands path arguments in order. A file is returned as is, and a directory is searched for files
+/// with these extensions.
 ///
 /// # Errors
-/// When a folder cannot be read.
+/// Fails if a directory cannot be read.
 pub fn given(paths: &[String], endings: &[&str]) -> anyhow::Result<Vec<PathBuf>> {
     let mut all = Vec::new();
     for path in paths.iter().map(Path::new) {
@@ -47,7 +48,8 @@ pub fn given(paths: &[String], endings: &[&str]) -> anyhow::Result<Vec<PathBuf>>
     Ok(all)
 }
 
-/// The same of files with other endings.
+/// Finds the files with these extensions in a directory, recursively and following symlinks. Each
+/// directory is visited once. Hidden files and directories are skipped.
 #[must_use]
 pub fn with_endings(directory: &Path, endings: &[&str]) -> Found {
     let mut found = Found::default();
@@ -67,7 +69,7 @@ pub fn with_endings(directory: &Path, endings: &[&str]) -> Found {
     found
 }
 
-/// What a directory holds, or nothing when it was seen before under any name.
+/// Returns the entries of a directory, or none if it was already visited under any path.
 fn children(directory: &Path, seen: &mut BTreeSet<PathBuf>) -> io::Result<Vec<PathBuf>> {
     if !seen.insert(directory.canonicalize()?) {
         return Ok(Vec::new());
@@ -79,7 +81,7 @@ fn children(directory: &Path, seen: &mut BTreeSet<PathBuf>) -> io::Result<Vec<Pa
             children.push(entry.path());
         }
     }
-    // The order decides under which name a directory with several is seen.
+    // The order determines the path under which a directory with several paths is visited.
     children.sort_by(|a, b| b.cmp(a));
     Ok(children)
 }
@@ -90,31 +92,31 @@ fn sort_in((child, endings): (PathBuf, &[&str]), found: &mut Found, waiting: &mu
         Ok(metadata) if metadata.is_dir() => waiting.push(child),
         Ok(metadata) if metadata.is_file() && wanted => found.files.push(child),
         Err(error) if wanted => found.failures.push((child, error)),
-        // A broken link to something else is not ours to complain about.
+        // Ignore broken symlinks that do not have one of the extensions.
         Ok(_) | Err(_) => {}
     }
 }
 
-/// Whether a file has one of these endings.
+/// Whether a path has one of these extensions.
 #[must_use]
 pub fn ends_with(path: &Path, endings: &[&str]) -> bool {
     let ending = path.extension().and_then(|ending| ending.to_str());
     ending.is_some_and(|ending| endings.contains(&ending))
 }
 
-/// The text of a file.
+/// Reads a file as text.
 ///
 /// # Errors
-/// When it cannot be read, is too large or is no UTF-8.
+/// Fails if the file cannot be read, is too large or is not valid UTF-8.
 pub fn text(path: &Path) -> Result<String, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
     text_of(file)
 }
 
-/// The text of a stream.
+/// Reads a stream as text.
 ///
 /// # Errors
-/// When it cannot be read, is too large or is no UTF-8.
+/// Fails if the stream cannot be read, is too large or is not valid UTF-8.
 pub fn text_of(stream: impl Read) -> Result<String, String> {
     let mut bytes = Vec::new();
     let mut bounded = stream.take(LARGEST_FILE + 1);
@@ -122,7 +124,7 @@ pub fn text_of(stream: impl Read) -> Result<String, String> {
     let length = length.map_err(|error| error.to_string())?;
     if u64::try_from(length).map_or(true, |length| length > LARGEST_FILE) {
         let largest = LARGEST_FILE >> 20;
-        return Err(format!("larger than {largest} MiB, expected less"));
+        return Err(format!("input exceeds the size limit of {largest} MiB"));
     }
     String::from_utf8(bytes).map_err(|error| {
         let valid = error
@@ -130,6 +132,6 @@ pub fn text_of(stream: impl Read) -> Result<String, String> {
             .iter()
             .take(error.utf8_error().valid_up_to());
         let line = valid.filter(|byte| **byte == b'\n').count() + 1;
-        format!("line {line} is no UTF-8, expected text in UTF-8")
+        format!("line {line} is not valid UTF-8")
     })
 }

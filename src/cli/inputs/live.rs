@@ -1,4 +1,5 @@
-//! The live cluster as a command reads it: once, with the rights of whoever calls, and by lists alone.
+//! Reads a live cluster for a command: once, with the caller's RBAC permissions, and using only
+//! list requests.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -20,55 +21,55 @@ use crate::k8s::watch::{Seen, Served, read};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 
-/// Which live cluster, and who reads it.
+/// Arguments that select a live cluster and the user to read it as.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Live {
-    /// Read the live cluster of this context of the kubeconfig, in place of recorded files; that of
-    /// the current context where no name follows
+    /// Name of the kubeconfig context whose live cluster to read instead of recorded files. Without
+    /// a name, the current context is used
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
     pub context: Option<String>,
-    /// The kubeconfig in which the live cluster is found, in place of that of kubectl; without
-    /// --context its current context
+    /// Path to the kubeconfig file of the live cluster, instead of the one that kubectl uses.
+    /// Without --context, its current context is used
     #[arg(long, value_name = "FILE")]
     pub kubeconfig: Option<PathBuf>,
-    /// Read the live cluster as somebody else, as `kubectl --as` does
+    /// Username to impersonate when reading the live cluster, like `kubectl --as`
     #[arg(long, value_name = "USER")]
     pub read_as: Option<String>,
-    /// Groups of whoever reads the live cluster
+    /// Group to impersonate when reading the live cluster. Can be repeated
     #[arg(long, value_name = "GROUP", requires = "read_as")]
     pub read_as_group: Vec<String>,
-    /// What the kubeconfig says, once that was read: a pipe, as in `--kubeconfig <(...)`, says it once.
+    /// Cached kubeconfig. A pipe, as in `--kubeconfig <(...)`, can be read only once.
     #[arg(skip)]
     known: OnceLock<Box<Config>>,
 }
 
-/// A cluster as it was found.
+/// State read from a live cluster.
 #[derive(Default)]
 pub struct Found {
-    /// What a decision needs of it.
+    /// The objects that verdicts depend on.
     pub cluster: Cluster,
-    /// Its policies and exemptions.
+    /// Policies and Exemptions of the cluster.
     pub permitted: Permitted,
 }
 
 impl Live {
-    /// Whether a live cluster is asked for.
+    /// Whether a live cluster is selected.
     ///
     /// # Errors
-    /// When it is said who reads it, and not which it is.
+    /// Fails if `--read-as` is given without `--context` or `--kubeconfig`.
     pub fn is_asked(&self) -> anyhow::Result<bool> {
         let asked = self.context.is_some() || self.kubeconfig.is_some();
         if let (false, Some(user)) = (asked, &self.read_as) {
-            bail!("--read-as {user:?} reads a live cluster, expected --context or --kubeconfig");
+            bail!("--read-as {user:?} requires a live cluster, expected --context or --kubeconfig");
         }
         Ok(asked)
     }
 
-    /// Reads the cluster, and its policies where they are `wanted`. What cannot be listed is told on
-    /// standard error, and counts as the worst in every verdict.
+    /// Reads the cluster, including its policies if `with_policies` is set. A kind that cannot be
+    /// listed is reported on standard error, and every verdict assumes the worst case for it.
     ///
     /// # Errors
-    /// When the cluster does not answer.
+    /// Fails if the API server does not respond.
     pub fn read(&self, wanted: bool) -> anyhow::Result<Found> {
         let put = |list: &mut Cluster, object| list.put(object);
         let mut found = Found::default();
@@ -82,7 +83,7 @@ impl Live {
                 Ok(list) => found.cluster.adopt(group, kind, list),
                 Err(why) => {
                     say(&format!(
-                        "{why}; verdicts count what it may hold as the worst"
+                        "{why}; verdicts assume the worst case for this kind"
                     ));
                     if (group, kind) == (GROUP, POLICY) {
                         found.permitted.untold = Some(why.clone());
@@ -94,35 +95,37 @@ impl Live {
         Ok(found)
     }
 
-    /// Every list that a verdict depends on and that is `wanted`; each object is `put` into it as soon
-    /// as it is read.
+    /// Lists each kind that verdicts depend on and that `filter` accepts. `put` adds each object to
+    /// its list as soon as it is read.
     ///
     /// # Errors
-    /// When the cluster does not answer.
+    /// Fails if the API server does not respond.
     pub fn lists<T: Default>(
         &self,
         wanted: impl Fn(&Served) -> bool,
         put: impl Fn(&mut T, Object),
     ) -> anyhow::Result<Vec<Seen<T>>> {
         let lists = self.asking(async |client| read(&client, wanted, put).await)?;
-        lists.with_context(|| format!("no answer from the API server of {}", self.access().place))
+        lists.with_context(|| format!("no response from the API server of {}", self.access().place))
     }
 
-    /// Asks the API server.
+    /// Runs `call` with an API client and blocks until it completes.
     ///
     /// # Errors
-    /// When there is no way to it.
+    /// Fails if no client can be created.
     pub fn asking<T>(&self, ask: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
-        // What waits is in the program once for each kind of answer, not once for each that asks.
+        // Boxing the future instantiates `block_on` once per result type instead of once per
+        // caller.
         let asked: Pin<Box<dyn Future<Output = anyhow::Result<T>> + '_>> =
             Box::pin(async { Ok(ask(self.client().await?).await) });
         runtime()?.block_on(asked)
     }
 
-    /// The namespace of its context, into which kubectl puts what names none.
+    /// Returns the namespace of the context, which kubectl uses for objects that do not specify
+    /// one.
     ///
     /// # Errors
-    /// When the kubeconfig cannot be read, or has no such context.
+    /// Fails if the kubeconfig cannot be read or has no such context.
     pub fn home(&self) -> anyhow::Result<String> {
         let config = runtime()?.block_on(self.config())?;
         Ok(config.default_namespace)
@@ -140,15 +143,16 @@ impl Live {
         Ok(Config::clone(self.known.get_or_init(|| Box::new(read))))
     }
 
-    /// Asks the API server for what it may refuse.
+    /// Runs a fallible `call` with an API client and blocks until it completes.
     ///
     /// # Errors
-    /// When there is no way to it, or it refuses; and when there is no answer, with the cluster that was asked.
+    /// Fails if no client can be created or `call` fails. Client errors and timeouts name the
+    /// cluster.
     pub fn told<T>(&self, ask: impl AsyncFnOnce(Client) -> anyhow::Result<T>) -> anyhow::Result<T> {
         self.asking(ask)?.map_err(|error| {
             if error.is::<kube::Error>() || error.is::<Elapsed>() {
                 let place = self.access().place;
-                error.context(format!("no answer from the API server of {place}"))
+                error.context(format!("no response from the API server of {place}"))
             } else {
                 error
             }
@@ -171,8 +175,8 @@ fn runtime() -> anyhow::Result<Runtime> {
     runtime.enable_all().build().context("runtime")
 }
 
-/// The kinds of chaos objects that could not be listed, each with why and with what does not happen to those that there
-/// may be, such as `judged`.
+/// Returns a failure for each chaos kind that could not be listed. `missed` names what was not done
+/// to its objects, such as `judged`.
 #[must_use]
 pub fn unlisted(cluster: &Cluster, missed: &str) -> Vec<Failure> {
     let kinds: BTreeSet<(&str, &str)> = fault::kinds().collect();
@@ -180,7 +184,7 @@ pub fn unlisted(cluster: &Cluster, missed: &str) -> Vec<Failure> {
         .into_iter()
         .filter_map(|(group, kind)| cluster.unlisted(group, kind));
     let failure = |why: &str| {
-        let message = format!("{why}; what there is of it is not {missed}");
+        let message = format!("{why}; objects of this kind were not {missed}");
         Failure::at(Source::whole("the live cluster"), message)
     };
     why.map(failure).collect()

@@ -1,9 +1,10 @@
-//! Manifests as kubectl takes them: files, directories and standard input, lists taken apart.
+//! Reads manifests like kubectl does: from files, directories and standard input, with lists
+//! flattened.
 //!
-//! Nothing is passed over in silence. A document ends as a [`Manifest`], as a [`ReadFailure`], or,
-//! in a directory only, as [`Skipped`]: something without `kind`, such as the values of a chart.
-//! In what was named on the command line everything has to be an object, as for `kubectl apply`,
-//! and in a directory there has to be a file at least.
+//! No document is dropped silently. Each becomes a [`Manifest`], a [`ReadFailure`] or, only in a
+//! directory, a [`SkippedDocument`]: one without `kind`, such as the values of a Helm chart. As
+//! with `kubectl apply`, a file named on the command line must contain only objects, and a
+//! directory must contain at least one file.
 
 use std::fmt;
 use std::io::Read;
@@ -17,27 +18,27 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::yaml::{self, Document, Position, Positions, SyntaxError};
 
-/// One Kubernetes object and where it was written.
+/// A Kubernetes object with its source location.
 #[derive(Debug, Clone)]
 pub struct Manifest {
-    /// The file as it was named, or below the directory that was; `-` for standard input.
+    /// Path of the file, as given or as found in a given directory; `-` for standard input.
     pub file: String,
-    /// The line it begins in, counted from 1.
+    /// 1-based line on which the object starts.
     pub line: usize,
-    /// The object, in the default namespace where it names none.
+    /// The object, with the default namespace applied if it specifies none.
     pub object: Object,
-    /// Where its fields stand.
+    /// Positions of its fields.
     pub positions: Positions,
 }
 
-/// Something that could not be read. Whatever it was, it was not checked.
+/// An input that could not be read and was therefore not checked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReadFailure {
-    /// The file.
+    /// Path of the file.
     pub file: String,
-    /// The place in the file, unless it is about the file as a whole.
+    /// Position in the file, or `None` if the failure concerns the whole file.
     pub position: Option<Position>,
-    /// What was found, and what would be accepted.
+    /// Message that describes what was found and what is accepted.
     pub message: String,
 }
 
@@ -52,33 +53,34 @@ impl fmt::Display for ReadFailure {
 
 impl std::error::Error for ReadFailure {}
 
-/// A document in a directory that is no Kubernetes object.
+/// A document in a directory that is not a Kubernetes object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Skipped {
-    /// The file.
+    /// Path of the file.
     pub file: String,
-    /// The line it begins in.
+    /// Line on which the document starts.
     pub line: usize,
 }
 
-/// All that was found behind the arguments.
+/// Result of reading a set of path arguments.
 #[derive(Debug, Default)]
 pub struct Reading {
-    /// The objects, in the order of the arguments, of the paths, and of the text.
+    /// The objects, ordered by argument, then by path, then by position in the file.
     pub manifests: Vec<Manifest>,
-    /// API group and kind of what there is nothing of, as a list of the kind without items says.
+    /// API group and kind of each typed list without items, which declares that no such objects
+    /// exist.
     pub none: Vec<(String, String)>,
-    /// What is no object and was not checked.
+    /// Documents that are not objects and were not checked.
     pub skipped: Vec<Skipped>,
-    /// What could not be read.
+    /// Inputs that could not be read.
     pub failures: Vec<ReadFailure>,
 }
 
 impl Reading {
-    /// The same, where everything could be read.
+    /// Returns `self` if every input could be read.
     ///
     /// # Errors
-    /// The first failure, where there is one.
+    /// Returns the first failure.
     pub fn whole(mut self) -> Result<Self, ReadFailure> {
         match std::mem::take(&mut self.failures).into_iter().next() {
             Some(failure) => Err(failure),
@@ -87,12 +89,12 @@ impl Reading {
     }
 }
 
-/// How manifests are read.
+/// Reads manifests.
 #[derive(Debug, Clone, Copy)]
 pub struct Reader<'a> {
-    /// The namespace of objects that name none, unless their kind has none.
+    /// Namespace for namespaced objects that do not specify one.
     pub namespace: &'a str,
-    /// How many bytes a document may have.
+    /// Maximum size of a document in bytes.
     pub largest: usize,
 }
 
@@ -105,10 +107,10 @@ impl Default for Reader<'_> {
     }
 }
 
-/// What is said of a directory in which there is nothing to read.
-const NO_FILES: &str = "no manifests below it, expected a file that ends with .yaml, .yml or .json";
+/// Error for a directory without manifests.
+const NO_FILES: &str = "directory contains no manifests, expected a .yaml, .yml or .json file";
 
-/// Where a document was found.
+/// Whether a file was named explicitly or found in a directory.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Origin {
     Named,
@@ -116,7 +118,7 @@ enum Origin {
 }
 
 impl<'a> Reader<'a> {
-    /// One that puts objects without a namespace into this one.
+    /// Creates a reader with this default namespace.
     #[must_use]
     pub fn at(namespace: &'a str) -> Self {
         Self {
@@ -125,7 +127,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The same for what was recorded of a cluster: one list may hold everything that there is of a kind.
+    /// Removes the document size limit. In a recorded world, one list may hold all objects of a
+    /// kind.
     #[must_use]
     pub fn of_worlds(self) -> Self {
         Self {
@@ -134,7 +137,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads files, directories and, for `-`, `stdin`.
+    /// Reads files and directories. `-` reads from `stdin`.
     #[must_use]
     pub fn read(&self, inputs: &[String], stdin: &mut dyn Read) -> Reading {
         let mut reading = Reading::default();
@@ -152,7 +155,7 @@ impl<'a> Reader<'a> {
         reading
     }
 
-    /// Reads the text of a file that was named `file`.
+    /// Parses `text` as the content of `file`, which must contain only objects.
     #[must_use]
     pub fn read_text(&self, file: &str, text: &str) -> Reading {
         let mut reading = Reading::default();
@@ -160,7 +163,8 @@ impl<'a> Reader<'a> {
         reading
     }
 
-    /// Reads the text of a file that was found and not named: what is no object in it is left aside.
+    /// Parses `text` as the content of a file found in a directory. Documents that are not objects
+    /// are skipped.
     #[must_use]
     pub fn read_found(&self, file: &str, text: &str) -> Reading {
         let mut reading = Reading::default();
@@ -168,7 +172,7 @@ impl<'a> Reader<'a> {
         reading
     }
 
-    /// Reads an object, or a list of them, that stands within a document of a file that was named `file`.
+    /// Reads an object or a list of objects that is embedded in a document of `file`.
     #[must_use]
     pub fn read_part(&self, file: &str, value: Value, positions: Positions) -> Reading {
         let mut reading = Reading::default();
@@ -208,7 +212,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// A file that is being read.
+/// Parser state for one file.
 struct Source<'a> {
     file: &'a str,
     reader: &'a Reader<'a>,
@@ -216,19 +220,19 @@ struct Source<'a> {
 }
 
 impl Source<'_> {
-    /// Takes the text of a file that was named: there have to be objects in it, and nothing else.
+    /// Reads an explicitly named file, which must contain at least one object and nothing else.
     fn named(&mut self, text: Result<String, String>) {
         if self.documents(text, Origin::Named) == 0 {
-            self.fail(None, "no objects, expected at least one");
+            self.fail(None, "no objects found, expected at least one");
         }
     }
 
-    /// Takes the text of a file that was found in a directory.
+    /// Reads a file that was found in a directory.
     fn found(&mut self, text: Result<String, String>) {
         self.documents(text, Origin::Directory);
     }
 
-    /// Takes all documents of a text, and tells how many there are, failures among them.
+    /// Reads all documents of a file. Returns their number, including those that failed.
     fn documents(&mut self, text: Result<String, String>, origin: Origin) -> usize {
         let text = match text {
             Ok(text) => text,
@@ -256,7 +260,7 @@ impl Source<'_> {
         });
     }
 
-    /// Takes a document apart: a list may hold lists, and its items come in their order.
+    /// Flattens a document. Lists may be nested, and items keep their order.
     fn document(&mut self, document: Document, origin: Origin) {
         let mut waiting = vec![(document.value, document.positions, origin)];
         while let Some((value, positions, origin)) = waiting.pop() {
@@ -265,7 +269,7 @@ impl Source<'_> {
                     let below = positions.below("items").map_or(&[][..], Positions::items);
                     let at = |index| below.get(index).unwrap_or(&positions).clone();
                     let items = items.into_iter().enumerate().rev();
-                    // What stands in a list is meant to be an object, wherever the list was found.
+                    // A list item must be an object, even if the list was found in a directory.
                     waiting.extend(items.map(|(index, item)| (item, at(index), Origin::Named)));
                 }
                 Listed::Nothing(api_version, kind) => {
@@ -275,7 +279,10 @@ impl Source<'_> {
                 Listed::Not(value) => self.object(value, positions, origin),
                 Listed::Malformed => {
                     let here = positions.locate("items");
-                    self.fail(Some(here), "items of a list, expected a list of objects");
+                    self.fail(
+                        Some(here),
+                        "items is not a list, expected a list of objects",
+                    );
                 }
             }
         }
@@ -310,15 +317,16 @@ impl Source<'_> {
     }
 }
 
-/// Whether somebody meant to write an object of ours. A policy that is left aside would permit what it forbids.
+/// Whether a document is in firebreak's API group. Such a document is never skipped, because a
+/// skipped policy would allow what it forbids.
 fn is_ours(value: &Value) -> bool {
     let version = value.get("apiVersion").and_then(Value::as_str);
     let group = version.and_then(|it| it.split_once('/'));
     group.is_some_and(|(group, _)| group == GROUP)
 }
 
-/// The object a value is, or the field that keeps it from being one and why. A name that is no text
-/// is most often one that YAML takes for something else, such as `n` or `007`.
+/// Converts a value to an object, or returns the offending field and a message. A name that is not
+/// a string is usually one that YAML parses as another type, such as `n` or `007`.
 fn named(value: Value) -> Result<Object, (String, String)> {
     let object = Object::new(value).map_err(|error| {
         let field = error.field.trim_start_matches('/').to_owned();
@@ -333,17 +341,18 @@ fn named(value: Value) -> Result<Object, (String, String)> {
     Ok(object)
 }
 
-/// A value, if it is a list of objects its items.
+/// A value, classified by whether it is a list of objects.
 enum Listed {
     Items(Vec<Value>),
-    /// There is nothing of a kind.
+    /// An empty typed list, with its API version and item kind.
     Nothing(String, String),
     Not(Value),
     Malformed,
 }
 
-/// The items of `List`, `PodChaosList` and so on, and of whatever else has some: kubectl applies them whatever kind it
-/// says it is. Items that do not name their kind are of the kind the list is named for.
+/// Extracts the items of `List`, `PodChaosList` and so on, and of any other kind with `items`,
+/// because kubectl applies those regardless of the kind. Items without a kind get the kind that the
+/// list is named after.
 fn listed(mut value: Value) -> Listed {
     let text = |key: &str| value.get(key).and_then(Value::as_str).map(str::to_owned);
     let kind = text("kind").unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What commands are given: the objects that are judged, the cluster that they are judged in (`cluster`), and the
+//! Inputs of commands: the objects to judge, the `cluster` to judge them against, and the
 //! `policies`.
 
 pub mod cluster;
@@ -28,37 +28,38 @@ use manifest::{Manifest, ReadFailure, Reader, Reading, Skipped};
 use policies::{Permitted, Rules};
 use vicinity::{Vicinity, database};
 
-/// The policies that apply where none are given.
+/// The built-in policies, used when no others are given.
 pub const DEFAULT_POLICIES: &str = include_str!("../../../policies/default.yaml");
 
-/// Arguments that say what is judged, and with what.
+/// Arguments that select the cluster, the default namespace and the time.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Inputs {
-    /// The cluster.
+    /// Source of the cluster state.
     #[command(flatten)]
     pub meant: Meant,
-    /// Namespace of objects that name none; else that of the context of the live cluster, as with kubectl, and
-    /// `default` where none is read
+    /// Namespace for objects that do not specify one. Defaults to the namespace of the kubeconfig
+    /// context when reading a live cluster, as with kubectl, and to `default` otherwise
     #[arg(long, short)]
     pub namespace: Option<String>,
-    /// The instant of the judgement, RFC 3339; now by default
+    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     pub now: Option<Timestamp>,
 }
 
-/// Arguments that say who would submit the objects.
+/// Arguments that identify the user who would submit the objects.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Submitter {
-    /// Who would submit the objects, for rules about accounts; --read-as says who reads the cluster
+    /// Username to judge the objects as, for rules about users. To impersonate a user when reading
+    /// the cluster, use --read-as
     #[arg(long = "as", value_name = "USER", default_value = "")]
     user: String,
-    /// Groups of that user
+    /// Group to judge the objects as. Can be repeated
     #[arg(long = "as-group", value_name = "GROUP")]
     groups: Vec<String>,
 }
 
 impl Submitter {
-    /// That user.
+    /// Returns the submitting user.
     #[must_use]
     pub fn user(&self) -> User {
         User {
@@ -68,42 +69,42 @@ impl Submitter {
     }
 }
 
-/// Something to be judged, and where it stands.
+/// A request to judge, with its source location.
 pub struct Subject {
-    /// Where.
+    /// File and line that the request was read from.
     pub source: Source,
     /// The request.
     pub request: Request,
 }
 
-/// Everything read.
+/// All inputs of a command.
 pub struct Loaded {
-    /// What is judged, in order of file and line.
+    /// Requests to judge, sorted by file and line.
     pub subjects: Vec<Subject>,
-    /// The cluster.
+    /// State of the cluster.
     pub inventory: Inventory,
-    /// Policies and exemptions found in the world, not compiled yet.
+    /// Policies and Exemptions found in the world, not yet compiled.
     pub permitted: Permitted,
-    /// What tells what is around databases.
+    /// Source of the objects that the backups of databases depend on.
     pub sight: Sight,
-    /// The instant of the judgement.
+    /// Time at which to judge.
     pub now: Timestamp,
-    /// Documents found in directories that are no objects.
+    /// Documents found in directories that are not Kubernetes objects.
     pub skipped: Vec<Source>,
-    /// What could not be read.
+    /// Inputs that could not be read.
     pub failures: Vec<Failure>,
-    /// Where the fields of manifests stand, by file and line.
+    /// Field positions of the manifests, by file and line.
     pub places: Places,
 }
 
-/// Where the fields of manifests stand, by the file and the line in which each begins.
+/// Field positions of manifests, keyed by the file and the first line of each manifest.
 pub type Places = BTreeMap<(String, usize), Positions>;
 
 impl Inputs {
-    /// The namespace of objects that name none.
+    /// Returns the namespace for objects that do not specify one.
     ///
     /// # Errors
-    /// When it is that of a live cluster which the kubeconfig does not tell.
+    /// Fails if it has to come from the kubeconfig and cannot be read from there.
     pub fn home(&self) -> anyhow::Result<String> {
         match &self.namespace {
             Some(namespace) => Ok(namespace.clone()),
@@ -112,11 +113,12 @@ impl Inputs {
         }
     }
 
-    /// Reads everything, as `user` would submit it, and the policies of a live cluster where that is
-    /// `policed`.
+    /// Reads all inputs as requests by `user`. The policies of a live cluster are read only if
+    /// `with_policies` is set.
     ///
     /// # Errors
-    /// When the world cannot be read: a verdict on part of a cluster would be no verdict.
+    /// Fails if the world cannot be read, because a verdict based on part of a cluster would be
+    /// meaningless.
     pub fn load(&self, paths: &[String], user: &User, policed: bool) -> anyhow::Result<Loaded> {
         let Meant {
             world,
@@ -124,7 +126,7 @@ impl Inputs {
         } = &self.meant;
         let live = self.meant.is_live()?;
         if paths.is_empty() && !live && world.is_empty() {
-            bail!("nothing to read, expected PATHS, --world or --context");
+            bail!("no input given, expected PATHS, --world or --context");
         }
         let home = self.home()?;
         let reader = Reader::at(&home);
@@ -174,10 +176,10 @@ impl Inputs {
 }
 
 impl Loaded {
-    /// What is told of the databases among the subjects, by the defaults beside these policies.
+    /// Calls `inspect` for each database among the subjects, using the BackupDefaults of `rules`.
     ///
     /// # Errors
-    /// When defaults do not compile, or the live cluster cannot be reached any more.
+    /// Fails if the BackupDefaults do not compile, or the live cluster is no longer reachable.
     pub fn backups<T>(&mut self, rules: &Rules, tell: Tell<T>) -> anyhow::Result<Vec<T>> {
         let defaults = rules.backup_defaults()?;
         if let Sight::Files(vicinity) = &mut self.sight {
@@ -215,10 +217,10 @@ fn subjects(given: Vec<Manifest>, user: &User, failures: &mut Vec<Failure>) -> V
 }
 
 impl Subject {
-    /// An object that stands there, as `user` would submit it.
+    /// Builds the request in which `user` submits `object`.
     ///
     /// # Errors
-    /// When it is an AdmissionReview that cannot be read.
+    /// Fails if the object is an invalid AdmissionReview.
     pub fn of(source: Source, object: Object, user: &User) -> Result<Self, Failure> {
         match request(object, user) {
             Ok(request) => Ok(Self { source, request }),
@@ -227,10 +229,11 @@ impl Subject {
     }
 }
 
-/// The creation of an object, or the request in a recorded AdmissionReview.
+/// Returns a create request for `object`, or the request inside it if it is a recorded
+/// AdmissionReview.
 ///
 /// # Errors
-/// When it is an AdmissionReview that cannot be read.
+/// Fails if the object is an invalid AdmissionReview.
 pub fn request(object: Object, user: &User) -> anyhow::Result<Request> {
     if !object.is("admission.k8s.io", "AdmissionReview") {
         return Ok(Request::create(

@@ -1,4 +1,5 @@
-//! The policies that objects are judged by: those given, those of the cluster, or the shipped default.
+//! Selects the policies to judge with: those given as arguments, those of the cluster, or the
+//! built-in default.
 
 use anyhow::{Context as _, anyhow, bail};
 
@@ -10,9 +11,9 @@ use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 
-/// The kinds of ours by which others are judged.
+/// The firebreak kinds that other objects are judged by.
 const RULES: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
-/// All other kinds of ours.
+/// All other firebreak kinds.
 const OTHERS: [&str; 4] = [
     "BlastLedger",
     "EmergencyStop",
@@ -20,21 +21,21 @@ const OTHERS: [&str; 4] = [
     "SanctionedExperiment",
 ];
 
-/// Policies and exemptions of a world.
+/// Policies and Exemptions of a world.
 #[derive(Debug, Default)]
 pub struct Permitted {
-    /// What was found.
+    /// The objects found in the world.
     pub found: Vec<Object>,
-    /// Why they are not known, where they are not.
+    /// Reason why the policies could not be listed, if so.
     pub untold: Option<String>,
 }
 
 impl Permitted {
-    /// Refuses what cannot be used, also where others are in force in its place. Each counts alone: of several with one
-    /// name, as of several clusters, none is wrong for that.
+    /// Validates the objects, even if others override them. Each is compiled separately, so
+    /// duplicate names, such as from several clusters, are not an error.
     ///
     /// # Errors
-    /// All that is wrong with the first of them.
+    /// Returns all problems of the first invalid object.
     pub fn must_be_usable(&self) -> anyhow::Result<()> {
         for object in self.found.chunks(1) {
             compile(object)?;
@@ -44,21 +45,21 @@ impl Permitted {
     }
 }
 
-/// What was named in place of what the cluster has.
+/// Policies and BackupDefaults given as arguments, which override those of the cluster.
 #[derive(Default)]
 pub struct Instead {
-    /// Policies and exemptions.
+    /// Policies and Exemptions.
     set: PolicySet,
-    /// BackupDefaults; nothing where nothing was named.
+    /// BackupDefaults, or `None` if no paths were given.
     defaults: Option<Vec<Object>>,
 }
 
 impl Instead {
-    /// Reads what these paths name.
+    /// Reads the objects at these paths.
     ///
     /// # Errors
-    /// When something cannot be read or does not compile, every problem is named; and when policies are asked
-    /// for where there are none, since nothing would be protected.
+    /// Fails if an input cannot be read or does not compile, listing every problem. Also fails if
+    /// the paths contain neither policies nor BackupDefaults, because nothing would be protected.
     pub fn read(paths: &[String]) -> anyhow::Result<Self> {
         if paths.is_empty() {
             return Ok(Self::default());
@@ -77,30 +78,31 @@ impl Instead {
         })
     }
 
-    /// Whether there are policies among it. Beside BackupDefaults alone those of the cluster stay in force.
+    /// Whether there is at least one policy. With only BackupDefaults, the policies of the cluster
+    /// stay in force.
     #[must_use]
     pub fn has_policies(&self) -> bool {
         !self.set.is_empty()
     }
 }
 
-/// The policies to judge with, and where they are from.
+/// The policies to judge with, and their origin.
 pub struct Rules {
     /// The policies.
     pub set: PolicySet,
-    /// Who chose them.
+    /// Origin of the policies.
     pub origin: PolicyOrigin,
-    /// The BackupDefaults beside them.
+    /// The BackupDefaults in force.
     pub defaults: Vec<Object>,
 }
 
 impl Rules {
-    /// The policies to judge with: those named, else those of the world, else the shipped default. While
-    /// those of a live cluster are not known, nothing is permitted by them.
-    /// Exemptions of the world hold beside the default too.
+    /// Selects the given policies, or else those of the world, or else the built-in default. If the
+    /// policies of a live cluster cannot be listed, the resulting set permits nothing. Exemptions
+    /// of the world also apply to the built-in default.
     ///
     /// # Errors
-    /// When one of the world does not compile, every problem is named.
+    /// Fails if an object of the world does not compile, listing every problem.
     pub fn choose(instead: Instead, permitted: Permitted) -> anyhow::Result<Self> {
         if instead.has_policies() {
             return Ok(Self {
@@ -134,10 +136,10 @@ impl Rules {
         })
     }
 
-    /// The backup defaults beside the policies.
+    /// Compiles the BackupDefaults.
     ///
     /// # Errors
-    /// When one does not compile, every problem is named.
+    /// Fails if one does not compile, listing every problem.
     pub fn backup_defaults(&self) -> anyhow::Result<Defaults> {
         compiled_defaults(&self.defaults)
     }
@@ -145,7 +147,7 @@ impl Rules {
 
 fn compiled_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {
     let defaults = Defaults::compile(objects);
-    defaults.map_err(|problems| listed("backup defaults are refused", &problems))
+    defaults.map_err(|problems| listed("invalid BackupDefaults", &problems))
 }
 
 fn backup_defaults(objects: &[Object]) -> Vec<Object> {
@@ -154,12 +156,13 @@ fn backup_defaults(objects: &[Object]) -> Vec<Object> {
 }
 
 fn whole(reading: Reading) -> anyhow::Result<Vec<Object>> {
-    let reading = reading.whole().context("a policy cannot be read")?;
+    let reading = reading.whole().context("failed to read policy")?;
     let manifests = reading.manifests.into_iter();
     Ok(manifests.map(|manifest| manifest.object).collect())
 }
 
-/// Whether others are judged by an object. One of ours whose kind nobody knows was meant for that.
+/// Whether other objects are judged by this one. An unknown kind in firebreak's API group is
+/// assumed to be meant as a policy.
 #[must_use]
 pub fn is_rule(object: &Object) -> bool {
     let it = object.reference();
@@ -171,15 +174,15 @@ fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {
     let unknown = unknown.map(Object::reference);
     let unknown = unknown.filter(|it| !RULES.contains(&it.kind.as_str()));
     let expected = RULES.join(", ");
-    let unknown = unknown.map(|it| format!("{it}: a kind that is not known, expected {expected}"));
+    let unknown = unknown.map(|it| format!("{it}: unknown kind, expected {expected}"));
     let unknown: Vec<String> = unknown.collect();
     if !unknown.is_empty() {
-        return Err(listed("a policy is refused", &unknown));
+        return Err(listed("invalid policy", &unknown));
     }
-    PolicySet::compile(objects).map_err(|problems| listed("a policy is refused", &problems))
+    PolicySet::compile(objects).map_err(|problems| listed("invalid policy", &problems))
 }
 
-/// Says what is the matter, and every problem on a line of its own.
+/// Builds an error from a summary, followed by one line per problem.
 fn listed(what: &str, problems: &[impl ToString]) -> anyhow::Error {
     let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
     anyhow!("{what}:\n  {}", lines.join("\n  "))

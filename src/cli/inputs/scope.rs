@@ -1,10 +1,10 @@
-//! Which kinds are in no namespace, as far as no cluster can be asked.
+//! Determines which kinds are cluster-scoped without API discovery.
 
 use crate::k8s::resources::{Scope, resources};
 use crate::object::ObjectRef;
 
-/// The kinds without a namespace that manifests may hold beside those that the webhook knows: API group and its kinds.
-/// Whoever is in neither table is taken to live in a namespace.
+/// Cluster-scoped kinds, by API group, that manifests may contain in addition to those that the
+/// webhook knows. A kind in neither table is assumed to be namespaced.
 const OTHERS: [(&str, &[&str]); 8] = [
     (
         "admissionregistration.k8s.io",
@@ -27,7 +27,7 @@ const OTHERS: [(&str, &[&str]); 8] = [
     ),
 ];
 
-/// Whether objects of this kind are in no namespace.
+/// Whether objects of this kind are cluster-scoped.
 #[must_use]
 pub fn is_cluster_scoped(reference: &ObjectRef) -> bool {
     let (group, kind) = (reference.group.as_str(), reference.kind.as_str());

@@ -1,7 +1,7 @@
-//! What is around databases, as far as manifests tell it.
+//! Looks up the objects that the backups of databases depend on in manifests.
 //!
-//! Manifests do not tell all of a cluster. Secrets are rarely among them, and whether a storage was
-//! reached never is: where they are silent that is assumed, and the assumption is told.
+//! Manifests do not describe a whole cluster: they rarely include Secrets, and never show whether a
+//! storage is reachable. Missing state is assumed to be fine, and each assumption is reported.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,14 +15,14 @@ use crate::policy::spec::GROUP;
 /// API group and kind.
 type Kind = (String, String);
 
-/// Where kinds are defined.
+/// API group and kind of CRDs.
 const DEFINITION: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
-/// The plugin of CloudNativePG, by the label of its Service.
+/// Label that identifies the Service of a CloudNativePG plugin.
 const PLUGIN: &str = "cnpg.io/pluginName";
-/// The group of that plugin's own kinds.
+/// API group of the Barman Cloud plugin's kinds.
 const PLUGIN_GROUP: &str = "barmancloud.cnpg.io";
 
-/// What is around databases.
+/// Index of the manifests that the backups of databases depend on.
 #[derive(Debug, Default)]
 pub struct Vicinity {
     objects: BTreeMap<Kind, Vec<Object>>,
@@ -30,14 +30,14 @@ pub struct Vicinity {
     assumed: RefCell<BTreeSet<String>>,
 }
 
-/// The kind of database that an object is of.
+/// Returns the database kind of an object, or `None` if it is not a database.
 #[must_use]
 pub fn database(object: &Object) -> Option<DatabaseKind> {
     backup::kinds().find(|it| object.is(it.group, it.kind))
 }
 
 impl Vicinity {
-    /// Keeps an object, where it matters here. Of a secret only the names of its keys are kept.
+    /// Stores an object if it is relevant to backups. Only the key names of a Secret are stored.
     pub fn put(&mut self, object: &Object) {
         let reference = object.reference();
         if object.is("", "Secret") {
@@ -49,7 +49,7 @@ impl Vicinity {
         }
     }
 
-    /// The schema of the version of an object, where its definition is here.
+    /// Returns the schema for the API version of an object, if its CRD is among the manifests.
     #[must_use]
     pub fn schema(&self, object: &ObjectRef) -> Option<Schema> {
         let mut definitions = self.all(DEFINITION.0, DEFINITION.1).iter();
@@ -57,7 +57,7 @@ impl Vicinity {
         Schema::of(definition.value(), &object.version)
     }
 
-    /// What was assumed since this was last asked.
+    /// Returns and clears the assumptions made since the last call.
     #[must_use]
     pub fn assumed(&self) -> Vec<String> {
         self.assumed.take().into_iter().collect()
@@ -72,7 +72,7 @@ impl Vicinity {
         self.assumed.borrow_mut().insert(what);
     }
 
-    /// Whether any defaults ask what a namespace says of itself.
+    /// Whether any BackupDefaults selects namespaces by their metadata.
     fn selects(&self) -> bool {
         let mut all = self.all(GROUP, KIND).iter();
         all.any(|it| it.spec().get("appliesTo").get("namespaces").is_set())
@@ -92,7 +92,8 @@ impl Around for Vicinity {
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         let all = self.all(group, kind);
-        // Services that are recorded have no labels, and manifests rarely hold those of an operator.
+        // Recorded Services have no labels, and manifests rarely include the Services of an
+        // operator.
         if all.is_empty() && (group, kind) == ("", "Service") {
             return None;
         }
@@ -103,7 +104,7 @@ impl Around for Vicinity {
     fn secret(&self, namespace: &str, name: &str) -> Secret {
         let place = (namespace.to_owned(), name.to_owned());
         self.secrets.get(&place).cloned().unwrap_or_else(|| {
-            self.assume(format!("secret {namespace}/{name} is there"));
+            self.assume(format!("Secret {namespace}/{name} exists"));
             Secret::Keyless
         })
     }
@@ -113,7 +114,7 @@ impl Around for Vicinity {
         let found = all.find(|it| it.reference().name == defaults);
         let told = found.and_then(|it| reached(it.value()));
         told.unwrap_or_else(|| {
-            self.assume(format!("the storage of {KIND} {defaults} can be reached"));
+            self.assume(format!("the storage of {KIND} {defaults} is reachable"));
             true
         })
     }
@@ -142,7 +143,7 @@ fn keys(secret: &Object) -> BTreeSet<String> {
     maps.flat_map(|map| map.keys().cloned()).collect()
 }
 
-/// What the controller found out about the storage of defaults, where it did.
+/// Returns the `StorageReachable` condition that the controller set on a BackupDefaults, if any.
 fn reached(defaults: &Value) -> Option<bool> {
     let conditions = defaults.pointer("/status/conditions")?.as_array()?;
     let is = |it: &Value, key: &str, word: &str| it.get(key).and_then(Value::as_str) == Some(word);
@@ -171,8 +172,8 @@ mod tests {
         assert!(vicinity.is_reachable("default"));
         assert!(vicinity.namespace("shop").is_some());
         let told = [
-            "secret shop/keys is there",
-            "the storage of BackupDefaults default can be reached",
+            "Secret shop/keys exists",
+            "the storage of BackupDefaults default is reachable",
         ];
         assert_eq!(vicinity.assumed(), told);
         assert!(vicinity.assumed().is_empty());
@@ -192,7 +193,7 @@ mod tests {
         assert!(vicinity.assumed().is_empty());
         assert!(
             !format!("{vicinity:?}").contains("\"x\""),
-            "a value of a secret"
+            "Secret values must not be stored"
         );
     }
 

@@ -1,4 +1,4 @@
-//! `firebreak plan`: what an experiment would hit. No policy is asked.
+//! `firebreak plan`: shows what an experiment would hit, without evaluating policies.
 
 pub mod offers;
 pub mod report;
@@ -23,18 +23,18 @@ use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
 pub struct Planning {
-    /// Files, directories, or `-` for standard input: YAML, JSON, Lists, Helm output. With --backup they
-    /// may be left out where a cluster is given, whose databases are then meant
+    /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists and Helm output.
+    /// Optional with --backup if a cluster is given, in which case its databases are used
     #[arg(required_unless_present = "backup")]
     paths: Vec<String>,
     #[command(flatten)]
     inputs: Inputs,
-    /// Show which backups databases that are there could be given, each as a patch and as commands of
-    /// kubectl. Nothing is changed
+    /// Show the backup configuration that could be added to existing databases, as a patch and as
+    /// kubectl commands. Nothing is changed
     #[arg(long)]
     backup: bool,
-    /// BackupDefaults that --backup offers backups of, files or directories, in place of those of the world or
-    /// of the live cluster. Policies among them are not asked
+    /// Files or directories with the BackupDefaults to use for --backup, instead of those in the
+    /// world or the live cluster. Policies in them are ignored
     #[arg(
         long,
         visible_alias = "policy",
@@ -42,7 +42,7 @@ pub struct Planning {
         requires = "backup"
     )]
     backup_defaults: Vec<String>,
-    /// How the plans are written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -54,10 +54,10 @@ pub struct Planning {
 }
 
 impl Planning {
-    /// Measures everything and writes what it would hit.
+    /// Computes and writes the blast radius of every input.
     ///
     /// # Errors
-    /// When the world cannot be read, or the output cannot be written.
+    /// Fails if the world cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let policed = self.backup && self.backup_defaults.is_empty();
         let loaded = self.inputs.load(&self.paths, &User::default(), policed)?;
@@ -73,7 +73,7 @@ impl Planning {
         for subject in loaded.subjects {
             summary.read += 1;
             let verdict = measured(&subject.request, &loaded.inventory, loaded.now);
-            // What is judged without being measured is a policy, which causes no chaos either.
+            // A verdict without an assessment is for a policy, which causes no chaos either.
             let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
             if verdict.passed.is_some() || unmeasured {
                 let why = verdict.passed.unwrap_or("no chaos object");
@@ -108,7 +108,7 @@ impl Planning {
     }
 }
 
-/// What the judge reads and measures; without a policy it has nothing to object to.
+/// Judges a request with no policies, which yields the assessment without violations.
 fn measured(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
     judge_again(inventory, &PolicySet::default(), request, now)
 }
@@ -134,7 +134,7 @@ fn text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
         &[(summary.measured, "measured")],
         &[
             (closing::total(&summary.not_judged), "not measured"),
-            (summary.skipped, "no object"),
+            (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],
     );
@@ -142,7 +142,7 @@ fn text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// What happens to one database or workload.
+/// Appends the impact on one database or workload.
 fn describe_group(text: &mut String, group: &GroupPlan) {
     let _ = writeln!(
         text,
@@ -170,9 +170,9 @@ fn describe_group(text: &mut String, group: &GroupPlan) {
         },
     );
     if let (Some(engine), Some(reason)) = (&group.engine, &group.recognised_by) {
-        let _ = writeln!(text, "    {engine}, recognised by {reason}");
-        let backup = group.backup.as_deref().unwrap_or("not known");
-        let restored = group.restored.as_deref().unwrap_or("not known");
+        let _ = writeln!(text, "    {engine}, recognized by {reason}");
+        let backup = group.backup.as_deref().unwrap_or("unknown");
+        let restored = group.restored.as_deref().unwrap_or("unknown");
         let _ = writeln!(text, "    last backup {backup}, last restore {restored}");
     }
 }
@@ -183,7 +183,7 @@ fn describe(plan: &Plan) -> String {
         let _ = writeln!(text, "  {problem}");
     }
     if !plan.actions.is_empty() {
-        let duration = plan.duration.as_deref().unwrap_or("without an end");
+        let duration = plan.duration.as_deref().unwrap_or("no time limit");
         let _ = writeln!(
             text,
             "  {} ({}), {duration}",

@@ -1,7 +1,8 @@
-//! `firebreak plan --backup`: what databases that are there could be given, for people to apply.
+//! `firebreak plan --backup`: proposes backup configuration for existing databases, for a user to
+//! apply.
 //!
-//! Nothing is changed. Each offer is a merge patch of whole keys that were left out, so that it takes
-//! nothing away, and a command that can be pasted.
+//! Nothing is changed. Each offer consists of a merge patch and commands to paste. The patch only
+//! adds keys that are absent, so it never removes anything.
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -20,7 +21,7 @@ use crate::cli::style::Paint;
 use crate::cli::{Format, closing};
 use crate::object::Object;
 
-/// What `plan --backup --format json` writes.
+/// Output of `plan --backup --format json`.
 #[derive(Debug, Serialize)]
 struct OfferReport {
     version: &'static str,
@@ -41,30 +42,30 @@ struct OfferSummary {
     failed: usize,
 }
 
-/// What one database could be given.
+/// Proposed backup configuration for one database.
 #[derive(Debug, Serialize)]
 pub struct Offered {
     source: Source,
     object: Named,
-    /// Why it has no backups; `null` where it has.
+    /// Reason why the database has no backups; `null` if it has backups.
     unprotected: Option<String>,
-    /// The BackupDefaults that this is of.
+    /// Name of the BackupDefaults that the offer is based on.
     defaults: Option<String>,
-    /// A merge patch; `null` where nothing is added to the database itself.
+    /// Merge patch for the database; `null` if the database itself does not change.
     patch: Option<Value>,
-    /// Objects to be made beside it.
+    /// Additional objects to create.
     companions: Vec<Value>,
-    /// Commands that apply both.
+    /// Commands that apply the patch and create the objects.
     commands: Vec<String>,
-    /// Whether its operator would restart it for the patch.
+    /// Whether the patch would make the operator restart the database.
     restarts: bool,
     warnings: Vec<String>,
     assumed: Vec<String>,
-    /// Why nothing is offered, or empty.
+    /// Reason why nothing is offered; otherwise empty.
     left: String,
 }
 
-/// What a database could be given.
+/// Returns the offer for a database, or `None` if the object is not a database.
 #[must_use]
 pub fn offer(asked: &Asked<'_>) -> Option<Offered> {
     let object = asked.subject.request.object.as_ref()?;
@@ -114,7 +115,7 @@ fn offered(object: &Object, asked: &Asked<'_>) -> Option<Offered> {
     })
 }
 
-/// Whether an object that would be made is there already.
+/// Whether a companion object already exists.
 fn is_there(object: &Value, around: &dyn Around) -> bool {
     let Ok(object) = Object::new(object.clone()) else {
         return false;
@@ -147,12 +148,12 @@ fn commands(
 }
 
 fn yaml(value: &Value) -> String {
-    // What was read as YAML or JSON can be written as YAML.
+    // A value parsed from YAML or JSON can always be serialized as YAML.
     let text = serde_saphyr::to_string(value).unwrap_or_default();
     text.trim_end().to_owned()
 }
 
-/// A word of a shell.
+/// Quotes `text` as a single shell argument.
 fn quoted(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
     if !text.is_empty() && text.chars().all(plain) {
@@ -161,10 +162,10 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-/// Writes what databases could be given.
+/// Writes the offers.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Fails if the output cannot be written.
 pub fn write(
     out: &mut dyn Write,
     (results, loaded): (Vec<Offered>, Loaded),
@@ -204,11 +205,11 @@ fn text(out: &mut dyn Write, report: &OfferReport) -> anyhow::Result<()> {
     let summary = &report.summary;
     let line = closing::counts(
         summary.read,
-        &[(summary.offered, "could be given backups")],
+        &[(summary.offered, "can have backups added")],
         &[
-            (summary.complete, "have them"),
-            (summary.left, "are left as they are"),
-            (summary.skipped, "no object"),
+            (summary.complete, "already backed up"),
+            (summary.left, "left unchanged"),
+            (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],
     );
@@ -228,18 +229,18 @@ impl Offered {
             None => writeln!(text, " has backups")?,
         }
         if !self.gets() {
-            writeln!(text, "  nothing is offered: {}", self.left)?;
+            writeln!(text, "  no changes proposed: {}", self.left)?;
             return Ok(text);
         }
         let name = self.defaults.as_deref().unwrap_or_default();
         let effect = match (&self.patch, self.restarts) {
-            (None, _) => "the database itself stays as it is",
-            (Some(_), false) => "its operator does not restart it for that",
-            (Some(_), true) => "its operator RESTARTS it for that: choose the hour",
+            (None, _) => "the database object does not change",
+            (Some(_), false) => "its operator will not restart it",
+            (Some(_), true) => "its operator will RESTART it, so choose a suitable time",
         };
         writeln!(
             text,
-            "  BackupDefaults {name} would give it these; {effect}"
+            "  BackupDefaults {name} would add the following; {effect}"
         )?;
         for warning in &self.warnings {
             writeln!(text, "  {}", Paint::warning(&format!("warning: {warning}")))?;

@@ -1,5 +1,4 @@
-//! What experiments would hit, as the command line writes it for machines. These shapes are a
-//! promise too.
+//! JSON output of `plan`. The format is a stable API.
 
 use serde::Serialize;
 
@@ -8,14 +7,14 @@ use crate::inventory::{Backup, Inventory, PodId};
 use crate::judge::Assessment;
 use crate::object::ObjectRef;
 
-/// What `plan --format json` writes.
+/// Output of `plan --format json`.
 #[derive(Debug, Serialize)]
 pub struct PlanReport {
-    /// Version of this shape.
+    /// Version of the report format.
     pub version: &'static str,
-    /// One plan a chaos object, in order of file and line.
+    /// One plan per chaos object, sorted by file and line.
     pub results: Vec<Plan>,
-    /// Documents in directories that are no Kubernetes objects, and were not measured.
+    /// Documents in directories that are not Kubernetes objects and were not measured.
     pub skipped: Vec<Source>,
     /// Inputs that could not be read.
     pub failures: Vec<Failure>,
@@ -27,32 +26,32 @@ pub struct PlanReport {
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PlanSummary {
-    /// Objects read: all that were measured and all that were not.
+    /// Objects read, whether measured or not.
     pub read: usize,
     /// Chaos objects measured.
     pub measured: usize,
     /// Chaos objects that cannot be read or resolved, and inputs that could not be read.
     pub failed: usize,
-    /// Documents in directories that are no Kubernetes objects.
+    /// Documents in directories that are not Kubernetes objects.
     pub skipped: usize,
     /// Objects that were not measured, by reason and kind.
     pub not_judged: NotJudged,
 }
 
-/// What one object would hit.
+/// Blast radius of one chaos object.
 #[derive(Debug, Serialize)]
 pub struct Plan {
-    /// Where it stands.
+    /// Source location of the object.
     pub source: Source,
-    /// What it is.
+    /// Identity of the object.
     pub object: Named,
-    /// Each database or workload it can reach, in the worst case.
+    /// Worst case for each database or workload that it can reach.
     pub groups: Vec<GroupPlan>,
     /// Every candidate pod, `namespace/name`.
     pub pods: Vec<String>,
     /// Every candidate node.
     pub nodes: Vec<String>,
-    /// How long: `5m`, `once`, or `null` without an end.
+    /// Duration, such as `5m` or `once`; `null` if unbounded.
     pub duration: Option<String>,
     /// Effect classes.
     pub effects: Vec<&'static str>,
@@ -60,9 +59,9 @@ pub struct Plan {
     pub actions: Vec<&'static str>,
     /// The pods of one worst draw.
     pub witness: Vec<String>,
-    /// What cannot be read or resolved, a sentence each.
+    /// One message for each part that cannot be read or resolved.
     pub unreadable: Vec<String>,
-    /// What the author should know.
+    /// Warnings for the author of the object.
     pub warnings: Vec<String>,
     /// Whether pods were assumed from manifests.
     pub assumed: bool,
@@ -78,33 +77,33 @@ pub struct GroupPlan {
     pub namespace: String,
     /// Name.
     pub name: String,
-    /// The part of the resource it is, such as a replica set; `null` where the resource is one
-    /// database.
+    /// Part of the resource, such as a replica set; `null` if the resource is a single database.
     pub unit: Option<String>,
-    /// Which database it is; `null` for a workload.
+    /// Database engine; `null` for a workload.
     pub engine: Option<String>,
-    /// Why it was taken for a database; `null` for a workload.
+    /// Evidence by which it was recognized as a database; `null` for a workload.
     pub recognised_by: Option<String>,
-    /// When its newest backup finished; `null` where there is none or it cannot be told.
+    /// Completion time of the latest backup; `null` if there is none or it is unknown.
     pub backup: Option<String>,
-    /// When its backups were last restored, in place or into a new database (then when that one was made); `null` where nothing tells of a restore.
+    /// Time of the latest restore from its backups; `null` if none is known. For a restore into a
+    /// new database, this is the creation time of that database.
     pub restored: Option<String>,
-    /// Members it should have.
+    /// Desired number of members.
     pub size: u32,
-    /// Members healthy now.
+    /// Number of members that are currently healthy.
     pub healthy: u32,
-    /// The most members hit at once.
+    /// Maximum number of members hit at once.
     pub hits: u32,
-    /// The fewest healthy members left.
+    /// Minimum number of healthy members remaining.
     pub remaining: u32,
-    /// Whether a member that may be writing can be hit.
+    /// Whether a member that may be the primary can be hit.
     pub primary_at_risk: bool,
-    /// Whether it keeps the members it needs; `null` where it needs none in particular.
+    /// Whether quorum is preserved; `null` if the group has no quorum.
     pub quorum_kept: Option<bool>,
 }
 
 impl PlanSummary {
-    /// Counts a plan. One that hits nothing known but something unknown is no plan.
+    /// Counts a plan. A plan that hits no known group and has unresolved parts counts as failed.
     pub fn count(&mut self, plan: &Plan) {
         if plan.groups.is_empty() && !plan.unreadable.is_empty() {
             self.failed += 1;
@@ -114,7 +113,7 @@ impl PlanSummary {
     }
 }
 
-/// The plan for one object that was read and measured.
+/// Builds the plan for an object that was read and measured.
 #[must_use]
 pub fn plan(source: Source, found: &Assessment, inventory: &Inventory) -> Plan {
     let (experiment, blast) = (&found.experiment, &found.blast);
@@ -149,7 +148,7 @@ pub fn plan(source: Source, found: &Assessment, inventory: &Inventory) -> Plan {
     }
 }
 
-/// The plan for an object that cannot be read.
+/// Builds the plan for an object that cannot be read.
 #[must_use]
 pub fn unreadable(source: Source, object: &ObjectRef, problem: &str) -> Plan {
     Plan {

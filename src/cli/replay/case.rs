@@ -1,5 +1,5 @@
-//! A recorded review as a test of policies: a page for `firebreak test` with as little of the cluster as gives the
-//! same reasons, in the same sentences.
+//! Converts a recorded review into a Markdown test for `firebreak test`. The world is minimized to
+//! the objects needed to reproduce the same reasons and messages.
 
 use std::path::PathBuf;
 
@@ -20,7 +20,7 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, User};
 use crate::webhook::record::{Page, Scene as Recorded};
 
-/// What the API server and tools add to the metadata of an object.
+/// Metadata fields that the API server and tools add.
 const ADDED: &[&str] = &[
     "creationTimestamp",
     "generation",
@@ -30,25 +30,26 @@ const ADDED: &[&str] = &[
     "uid",
 ];
 
-/// The page of a test that expects what was said.
+/// Returns a Markdown test that expects the recorded verdict.
 ///
 /// # Errors
-/// When the verdict depended on something that a test cannot say, with what that may be.
+/// Fails if the verdict depended on something that a test cannot express. The error names the
+/// likely cause.
 pub fn case(page: &Page) -> anyhow::Result<String> {
     let uid = &page.uid;
     if let Some(why) = &page.beyond {
-        bail!("review {uid:?} cannot be judged again: {why}");
+        bail!("review {uid:?} cannot be replayed: {why}");
     }
     if let Some(why) = &page.unavailable {
-        bail!("review {uid:?} was answered while nothing was known: {why}");
+        bail!("review {uid:?} was handled while the cluster state was unavailable: {why}");
     }
     let recorded = page.scene().map_err(|why| anyhow!(why))?;
     let told = Told::from(&recorded.verdict(None));
     let (policies, mut world) = objects(page)?;
     if policies.is_empty() {
-        bail!("no policy was in force when review {uid:?} was answered, expected one to test");
+        bail!("no policy was in force for review {uid:?}, expected at least one to test");
     }
-    // Whoever had been promised something counts as live, and so does what is in a world.
+    // Chaos objects with a reservation count as live, and so do those in a world.
     world.extend(recorded.others.iter().map(|it| it.object.clone()));
     let mut listed = page.listed.clone();
     let says = |listed: &[(String, String)], world: &[Object]| {
@@ -72,12 +73,12 @@ pub fn case(page: &Page) -> anyhow::Result<String> {
         }
     }
     bail!(
-        "review {uid:?} cannot be written as a test: its verdict depended on something that tests do not say, such as \
-         `accounts` in the settings of the guard"
+        "review {uid:?} cannot be converted to a test: its verdict depended on something that \
+         tests cannot express, such as the guard's `accounts` setting"
     )
 }
 
-/// The policies and exemptions of a page, and the rest of the cluster.
+/// Splits the objects of a recording into policies and Exemptions, and the rest of the cluster.
 fn objects(page: &Page) -> anyhow::Result<(Vec<Object>, Vec<Object>)> {
     let objects = page.world.iter().map(|it| Object::new(it.clone()));
     let objects = objects.collect::<Result<Vec<_>, _>>()?;
@@ -91,7 +92,8 @@ fn objects(page: &Page) -> anyhow::Result<(Vec<Object>, Vec<Object>)> {
     Ok((policies.collect::<Result<_, _>>()?, world))
 }
 
-/// An object as people write it.
+/// Removes generated metadata and the top-level fields in `without`, leaving the object as a user
+/// would write it.
 fn tidied(object: &Object, without: &[&str]) -> anyhow::Result<Object> {
     let mut value = object.value().clone();
     if let Some(fields) = value.as_object_mut() {
@@ -118,7 +120,8 @@ fn cluster(listed: &[(String, String)], world: &[Object]) -> Cluster {
     cluster
 }
 
-/// As few of these as is `enough`: half of them is left out where that may be, then ever smaller parts.
+/// Shrinks `items` while `is_sufficient` holds, by trying to remove ever smaller chunks, halving
+/// the size each time.
 fn least<T: Clone>(mut all: Vec<T>, enough: impl Fn(&[T]) -> bool) -> Vec<T> {
     let mut size = all.len();
     while size > 0 {
@@ -138,7 +141,7 @@ fn least<T: Clone>(mut all: Vec<T>, enough: impl Fn(&[T]) -> bool) -> Vec<T> {
     all
 }
 
-/// A fenced block: what stands behind its fence, and what it holds.
+/// A fenced code block with its info string and content.
 struct Block {
     info: String,
     text: String,
@@ -154,7 +157,8 @@ fn block(info: &str, objects: &[Object]) -> anyhow::Result<Block> {
 }
 
 impl Block {
-    /// The same, where there is nothing else of these kinds.
+    /// Appends an empty list for each of these kinds, which declares that no other objects of it
+    /// exist.
     fn with(mut self, listed: &[(String, String)]) -> Self {
         for (group, kind) in listed {
             if !self.text.is_empty() {
@@ -169,14 +173,14 @@ impl Block {
         if self.text.is_empty() {
             return String::new();
         }
-        // What begins and ends it is longer than any row of the same sign in it.
+        // The fence must be longer than any run of backticks in the content.
         let rows = self.text.split(|sign| sign != '`').map(str::len);
         let fence = "`".repeat(rows.max().unwrap_or(0).max(2) + 1);
         format!("{fence}{}\n{}{fence}\n\n", self.info, self.text)
     }
 }
 
-/// Ways to write what was asked, the plainest first.
+/// Returns the possible representations of the request, simplest first.
 fn asked(page: &Page, recorded: &Recorded) -> anyhow::Result<Vec<Block>> {
     let (request, now) = (&recorded.request, recorded.now);
     let mut ways = Vec::new();
@@ -211,13 +215,13 @@ fn text(page: &Page, recorded: &Recorded, parts: (&[Block], &Block, &Told)) -> S
     let expected = Expected::of(told, false);
     let expected: Vec<&str> = expected.lines().collect();
     format!(
-        "# {target} {said}\n\nAs it was answered at {now}, review {uid}.\n\n{given}{}```text expected\n{}\n```\n",
+        "# {target} {said}\n\nRecorded at {now} as review {uid}.\n\n{given}{}```text expected\n{}\n```\n",
         asked.written(),
         expected.join("\n")
     )
 }
 
-/// Whether `firebreak test` passes the page, and for the same reasons.
+/// Whether `firebreak test` passes the generated test with the same reasons.
 fn passes(text: &str, told: &Told) -> bool {
     let (shelf, base) = (Shelf::new(Reader::default()), Scene::default());
     let sheet = Sheet {

@@ -1,5 +1,5 @@
-//! `firebreak replay`: reviews that `serve --record` wrote down, judged again: with the policies that were in
-//! force, which has to give the same answers, or with others.
+//! `firebreak replay`: judges the admission reviews recorded by `serve --record` again, either with
+//! the policies that were in force, which must give the same responses, or with other policies.
 
 pub mod case;
 pub mod report;
@@ -19,22 +19,23 @@ use crate::policy::PolicySet;
 use crate::webhook::record::Page;
 use report::{ReplayReport, Replayed, Summary};
 
-/// How files with reviews end.
+/// File extensions of recordings.
 const ENDINGS: &[&str] = &["json"];
 
 /// Arguments of `replay`.
 #[derive(Debug, Clone, Args)]
 pub struct Replaying {
-    /// Files that `serve --record` wrote, or folders with them
+    /// Files written by `serve --record`, or directories that contain them
     #[arg(required = true)]
     paths: Vec<String>,
-    /// Policies and exemptions in place of those that were in force: files or directories
+    /// Files or directories with policies and Exemptions to use instead of the recorded ones
     #[arg(long)]
     policy: Vec<String>,
-    /// Write a test of policies that expects what was said of the review with this uid, for `firebreak test`
+    /// Print a policy test for `firebreak test` that expects the recorded verdict of the review
+    /// with this UID
     #[arg(long, value_name = "UID", conflicts_with_all = ["policy", "format"])]
     case: Option<String>,
-    /// How it is written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -46,10 +47,10 @@ pub struct Replaying {
 }
 
 impl Replaying {
-    /// Judges everything again, and writes what is different.
+    /// Replays every review and writes the differences.
     ///
     /// # Errors
-    /// When there is no review, the policies cannot be read, or something cannot be written.
+    /// Fails if there are no reviews, the policies cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let files = self.files()?;
         if let Some(uid) = &self.case {
@@ -78,29 +79,31 @@ impl Replaying {
         let Summary {
             same, different, ..
         } = report.summary;
-        // Where nothing was judged again, nothing is shown by that no answer is another.
+        // If nothing was replayed, the absence of differences proves nothing, so fail.
         let unshown = usize::from(same + different == 0);
         Ok(Outcome::of(different, report.failures.len() + unshown))
     }
 
-    /// The files, oldest first within each folder.
+    /// Returns the recordings, oldest first within each directory.
     fn files(&self) -> anyhow::Result<Vec<PathBuf>> {
-        // Only what was there can make way for others.
+        // `read` ignores files that were rotated away, so check here that each path existed.
         if let Some(path) = self.paths.iter().find(|it| !Path::new(it).exists()) {
             bail!(
-                "{path:?} is not there, expected files that `firebreak serve --record` wrote, or folders with them"
+                "{path:?} does not exist, expected files written by `firebreak serve --record`, or directories that contain them"
             );
         }
         let all = files::given(&self.paths, ENDINGS)?;
         if all.is_empty() {
             let paths = self.paths.join(", ");
-            bail!("no review in {paths}, expected files that `firebreak serve --record` wrote");
+            bail!(
+                "no reviews found in {paths}, expected files written by `firebreak serve --record`"
+            );
         }
         Ok(all)
     }
 }
 
-/// A recorded review; `None` where its file has made way for others meanwhile.
+/// Reads a recorded review. Returns `None` if its file has since been rotated away.
 fn read(path: &Path) -> Result<Option<Page>, String> {
     match files::text(path) {
         Ok(text) => Page::read(&text).map(Some),
@@ -120,7 +123,7 @@ fn replayed(path: &Path, policies: Option<&PolicySet>) -> Result<Option<Replayed
     replayed.map_err(|message| Failure::at(Source::whole(file), message))
 }
 
-/// The review with this uid; the newest, where a request was tried again.
+/// Finds the review with this UID. If the request was retried, returns the newest.
 fn find(files: &[PathBuf], uid: &str) -> anyhow::Result<Page> {
     for path in files.iter().rev() {
         let page = read(path).map_err(anyhow::Error::msg);
@@ -129,7 +132,5 @@ fn find(files: &[PathBuf], uid: &str) -> anyhow::Result<Page> {
             return Ok(page);
         }
     }
-    bail!(
-        "--case {uid:?}, expected the uid of a review that is there; `firebreak replay` lists them"
-    )
+    bail!("--case {uid:?}: review not found, expected a UID listed by `firebreak replay`")
 }

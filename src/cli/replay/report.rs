@@ -1,5 +1,4 @@
-//! What came of judging recorded reviews again, for people and for machines. The shape for machines is a promise,
-//! as that of `check` is.
+//! Text and JSON output of `replay`. The JSON format is a stable API, like that of `check`.
 
 use std::io::{self, Write};
 
@@ -12,41 +11,41 @@ use crate::object::on_one_line;
 use crate::policy::PolicySet;
 use crate::webhook::record::Page;
 
-/// What `replay --format json` writes.
+/// Output of `replay --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReplayReport {
-    /// Version of this shape.
+    /// Version of the report format.
     pub version: &'static str,
-    /// One result a review, in the order of the files.
+    /// One result per review, in file order.
     pub results: Vec<Replayed>,
-    /// What could not be read.
+    /// Files that could not be read.
     pub failures: Vec<Failure>,
     /// Counts.
     pub summary: Summary,
 }
 
-/// What came of one review.
+/// Result of replaying one review.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Replayed {
-    /// Its file.
+    /// Path of the recording.
     pub file: String,
-    /// Its uid.
+    /// UID of the review.
     pub uid: String,
-    /// When it was judged.
+    /// Time at which the review was originally judged.
     pub now: String,
-    /// Who asked.
+    /// User who made the request.
     pub user: String,
-    /// What it was about, as people call it.
+    /// Display name of the object under review.
     pub object: String,
-    /// What was decided: `Allow`, `Warn` or `Deny`.
+    /// Recorded decision: `Allow`, `Warn` or `Deny`.
     pub decision: String,
     /// `Same`, `Different`, or `NotReplayed`.
     pub outcome: &'static str,
-    /// Why it was not judged again; empty where it was.
+    /// Reason why the review was not replayed; empty if it was.
     pub beyond: String,
-    /// What was answered and is not any more, behind `-`; what is now, behind `+`.
+    /// Diff of the responses: `-` marks recorded lines, `+` replayed ones.
     pub difference: Vec<String>,
 }
 
@@ -54,13 +53,13 @@ pub struct Replayed {
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
-    /// All of them.
+    /// Total number of reviews.
     pub reviews: usize,
-    /// Those that get the same answer.
+    /// Reviews whose response is unchanged.
     pub same: usize,
-    /// Those that get another one.
+    /// Reviews whose response changed.
     pub different: usize,
-    /// Those that could not be judged again by what was recorded.
+    /// Reviews that could not be replayed from their recording.
     pub not_replayed: usize,
 }
 
@@ -76,10 +75,10 @@ impl Default for ReplayReport {
 }
 
 impl Replayed {
-    /// Judges a recorded review again, with these policies where there are some.
+    /// Replays a recorded review, with `policies` instead of the recorded ones if given.
     ///
     /// # Errors
-    /// When something in the page is not what it is there for.
+    /// Fails if the recording is malformed.
     pub fn of(file: String, page: &Page, policies: Option<&PolicySet>) -> Result<Self, String> {
         let answered = &page.review["response"];
         let scene = page.scene()?;
@@ -114,7 +113,8 @@ fn decision(response: &Value) -> String {
     told.and_then(Value::as_str).unwrap_or(word).to_owned()
 }
 
-/// The lines in which two responses are different. Both of one are told whole where none is.
+/// Returns the lines in which two responses differ. If they differ only elsewhere, returns both
+/// responses in full.
 fn difference(before: &Value, after: &Value) -> Vec<String> {
     if before == after {
         return Vec::new();
@@ -131,7 +131,7 @@ fn difference(before: &Value, after: &Value) -> Vec<String> {
     }
 }
 
-/// What people read of a response.
+/// Returns the human-readable lines of a response.
 fn lines(response: &Value) -> Vec<String> {
     let message = response.pointer("/status/message").and_then(Value::as_str);
     let message = message.into_iter().flat_map(str::lines).map(str::to_owned);
@@ -160,10 +160,10 @@ impl ReplayReport {
         self.results.push(result);
     }
 
-    /// Writes it for people: a line a review, and what is different below.
+    /// Writes the text output: one line per review, followed by its diff.
     ///
     /// # Errors
-    /// When the output cannot be written.
+    /// Fails if the output cannot be written.
     pub fn text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in &self.results {
             let Replayed {
@@ -181,7 +181,7 @@ impl ReplayReport {
                 writeln!(out, "{line}")?;
             }
             if !result.beyond.is_empty() {
-                let line = format!("  not judged again: {}", result.beyond);
+                let line = format!("  not replayed: {}", result.beyond);
                 writeln!(out, "{}", Paint::warning(&line))?;
             }
             for line in &result.difference {
@@ -199,7 +199,7 @@ impl ReplayReport {
         } = &self.summary;
         let beyond = match not_replayed {
             0 => String::new(),
-            count => format!(", {count} not judged again"),
+            count => format!(", {count} not replayed"),
         };
         let unread = match self.failures.len() {
             0 => String::new(),
@@ -207,7 +207,7 @@ impl ReplayReport {
         };
         writeln!(
             out,
-            "{reviews} recorded: {same} with the same answer, {different} with another{beyond}{unread}"
+            "{reviews} recorded: {same} unchanged, {different} changed{beyond}{unread}"
         )
     }
 }

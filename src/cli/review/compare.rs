@@ -1,4 +1,5 @@
-//! The verdicts of two versions of policies on the same objects, and what each limit of the newer one does.
+//! Compares the verdicts of two versions of the policies, and measures the effect of each limit of
+//! the new version.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,30 +13,31 @@ use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{Enforcement, PolicySet, Violation};
 
-/// An object, and what is said of it before and after.
+/// Verdicts of both versions on one object.
 pub struct Pair {
-    /// Where it stands.
+    /// Source location of the object.
     pub source: Source,
-    /// By the older version.
+    /// Verdict of the old version.
     pub before: Verdict,
-    /// By the newer one.
+    /// Verdict of the new version.
     pub after: Verdict,
 }
 
-/// What becomes of a verdict.
+/// Change of a verdict between two versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Turn {
-    /// It is a denial, and was none.
+    /// Newly denied.
     Denied,
-    /// It was a denial, and is none.
+    /// No longer denied.
     Allowed,
-    /// It is as much or as little of a denial as before, for other reasons.
+    /// Still denied or still not denied, but for different reasons.
     Otherwise,
-    /// Nothing.
+    /// Unchanged.
     Same,
 }
 
-/// Holds every object against both versions. One that is live already is not counted beside itself.
+/// Judges every object with both versions. An object that is already live is removed from the
+/// inventory first, so that it does not count as concurrent with itself.
 #[must_use]
 pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> Vec<Pair> {
     let subjects = std::mem::take(&mut objects.subjects).into_iter();
@@ -45,7 +47,7 @@ pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> V
         let inventory = inventory.map(|object| objects.inventory.without(object));
         let inventory = inventory.as_deref().unwrap_or(&objects.inventory);
         let verdict = |policies: &PolicySet| Verdict {
-            // It is long, and nobody asks for it any more.
+            // The assessment is large and no longer needed.
             assessment: None,
             ..judge(inventory, policies, request, objects.now)
         };
@@ -59,7 +61,7 @@ pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> V
 }
 
 impl Pair {
-    /// What becomes of the verdict.
+    /// Classifies the change of the verdict.
     #[must_use]
     pub fn turn(&self) -> Turn {
         let denies = |verdict: &Verdict| verdict.decision == Decision::Deny;
@@ -71,17 +73,18 @@ impl Pair {
         }
     }
 
-    /// Whether neither version was asked, and why.
+    /// Returns the reason why the object was not judged, if neither version judged it.
     #[must_use]
     pub fn passed(&self) -> Option<&'static str> {
         self.before.passed.and(self.after.passed)
     }
 }
 
-/// A reason, its limit, how it counts, and whether it is lifted.
+/// Reason, limit and enforcement of a violation, and whether an Exemption lifts it.
 type Reason<'v> = (&'v str, &'v str, Enforcement, bool);
 
-/// A verdict as far as it is compared. Which policy says it makes no difference to whoever is judged.
+/// Returns the parts of a verdict that are compared. Policy names are left out, because they make
+/// no difference to the user who submits the object.
 fn said(verdict: &Verdict) -> (Option<&str>, BTreeSet<Reason<'_>>) {
     let reasons = verdict.violations.iter();
     let reasons = reasons.map(|it| {
@@ -91,28 +94,28 @@ fn said(verdict: &Verdict) -> (Option<&str>, BTreeSet<Reason<'_>>) {
     (verdict.passed, reasons.collect())
 }
 
-/// A policy, and a limit or rule of it.
+/// Name of a policy and of one of its limits or rules.
 type Name = (String, String);
 
-/// What a limit or rule does to the objects that were judged.
+/// Effect of a limit or rule on the objects that were judged.
 pub struct Effect {
-    /// Where it stands.
+    /// Source location of the limit or rule.
     pub source: Source,
-    /// Its policy.
+    /// Name of its policy.
     pub policy: String,
     /// The limit or rule.
     pub clause: Clause,
-    /// How many objects do not keep it.
+    /// Number of objects that violate it.
     pub violated: usize,
-    /// How many it denies.
+    /// Number of objects that it denies.
     pub denied: usize,
-    /// How many of them nothing else denies.
+    /// Number of objects that only it denies.
     pub alone: usize,
-    /// What else denies each of them, a policy and its limit or rule.
+    /// Other limits and rules that deny every object that this one denies.
     pub beside: BTreeSet<Name>,
 }
 
-/// What each limit and rule of a version does.
+/// Computes the effect of each limit and rule of a version.
 #[must_use]
 pub fn effects(version: &Version, pairs: &[Pair]) -> Vec<Effect> {
     let policies = version
@@ -143,7 +146,7 @@ fn place(source: &Source) -> (&str, usize) {
     (&source.file, source.line)
 }
 
-/// The limits and rules of a policy, before anything was judged.
+/// Returns a zeroed effect for each limit and rule of a policy.
 fn idle(policy: &Manifest) -> Vec<(Name, Effect)> {
     let name = &policy.object.reference().name;
     let forbidding = clauses(&policy.object).into_iter().filter(Clause::forbids);
@@ -165,7 +168,8 @@ fn idle(policy: &Manifest) -> Vec<(Name, Effect)> {
     effects.collect()
 }
 
-/// The limit or rule that was written and is not kept; what no policy writes is called as violations do.
+/// Returns the declared limit or rule that a violation belongs to. If no policy declares one,
+/// returns the name from the violation.
 fn meant(violation: &Violation, names: &BTreeMap<Name, Clause>) -> Name {
     let Violation { policy, limit, .. } = violation;
     let exact = (policy.clone(), limit.clone());
@@ -178,7 +182,7 @@ fn meant(violation: &Violation, names: &BTreeMap<Name, Clause>) -> Name {
 }
 
 impl Effect {
-    /// Counts an object that does not keep it, and which these deny.
+    /// Counts an object that violates this clause and is denied by the clauses in `denying`.
     fn count(&mut self, own: &Name, denying: &BTreeSet<Name>) {
         self.violated += 1;
         if !denying.contains(own) {
@@ -196,14 +200,14 @@ impl Effect {
         };
     }
 
-    /// Whether it denies, and never alone.
+    /// Whether it denies some objects, but none that another clause does not also deny.
     #[must_use]
     pub fn is_shadowed(&self) -> bool {
         self.denied > 0 && self.alone == 0
     }
 }
 
-/// How many objects an exemption lifts a violation of.
+/// Counts the objects for which an Exemption lifts a violation.
 #[must_use]
 pub fn lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict>) -> usize {
     let name = Some(&exemption.reference().name);
@@ -214,7 +218,7 @@ pub fn lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict
     verdicts.filter(lifts).count()
 }
 
-/// The exemptions of a version.
+/// Returns the Exemptions of a version.
 pub fn exemptions(version: &Version) -> impl Iterator<Item = &Manifest> {
     let written = version.written.iter();
     written.filter(|it| it.object.is(GROUP, EXEMPTION))

@@ -1,4 +1,4 @@
-//! What two versions of policies and exemptions say differently, as they are written.
+//! Computes the differences between the source of two versions of policies and Exemptions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,27 +8,27 @@ use serde_json::Value;
 use super::version::Version;
 use super::written::{Clause, clauses};
 
-/// A policy or exemption that is not as it was.
+/// A policy or Exemption that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
 pub struct Changed {
     /// `BlastRadiusPolicy` or `Exemption`.
     pub kind: String,
-    /// Its name.
+    /// Name of the object.
     pub name: String,
     /// `new`, `gone` or `changed`.
     pub change: &'static str,
-    /// What it says differently; all of it where it is new or gone.
+    /// The clauses that differ; all clauses if the object was added or removed.
     pub clauses: Vec<ClauseChange>,
 }
 
-/// A limit, rule or other field that is not as it was.
+/// A limit, rule or other field that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
 pub struct ClauseChange {
-    /// What it is, such as `limit maxPods` or `rule owner`.
+    /// Title of the clause, such as `limit maxPods` or `rule owner`.
     pub clause: String,
-    /// What was written there; `null` where nothing was.
+    /// Old value; `null` if it was not set.
     pub before: Option<Value>,
-    /// What is; `null` where nothing is.
+    /// New value; `null` if it is not set.
     pub after: Option<Value>,
 }
 
@@ -44,7 +44,7 @@ fn named(version: &Version) -> BTreeMap<Name, Vec<Clause>> {
     all.collect()
 }
 
-/// Every policy and exemption that is new, gone or changed, by kind and name.
+/// Returns every policy and Exemption that was added, removed or changed, sorted by kind and name.
 #[must_use]
 pub fn changed(before: &Version, after: &Version) -> Vec<Changed> {
     let (before, after) = (named(before), named(after));
@@ -58,7 +58,7 @@ pub fn changed(before: &Version, after: &Version) -> Vec<Changed> {
         };
         let [before, after] = [before, after].map(|it| it.map(Vec::as_slice));
         let clauses = differing(before.unwrap_or_default(), after.unwrap_or_default());
-        // One that says nothing is new or gone all the same.
+        // An object without clauses is still reported when it is added or removed.
         (change != "changed" || !clauses.is_empty()).then(|| Changed {
             kind: name.0.clone(),
             name: name.1.clone(),

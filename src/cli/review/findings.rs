@@ -1,5 +1,6 @@
-//! What `review` finds, for pipelines: every object with what becomes of it, at the limit or rule that makes the
-//! difference, and whatever of the newer version is of no use.
+//! Converts a `review` report to findings for CI systems: one entry per object, with any change
+//! located at the limit or rule that causes it, and one per ineffective limit, rule or Exemption of
+//! the new version.
 
 use super::report::{Change, ReviewReport, Turned};
 use super::text::{beside, counts, differing, idle, reasons, turn};
@@ -8,18 +9,19 @@ use crate::cli::formats::place::{Place, Tree};
 use crate::cli::formats::{Ending, Entry, Finding, Findings, Weight};
 use crate::cli::report::Source;
 
-/// The findings of a report, with the newer version, in which they stand. A call `fails` for some of them.
+/// Converts a report to findings, located in the new version `after`. `fails` selects the changes
+/// that fail the command.
 #[must_use]
 pub fn of(report: &ReviewReport, after: &Version, fails: impl Fn(Turned) -> bool) -> Findings {
     let tree = Tree::here();
     let changes = report.changes.iter();
     let changes = changes.map(|it| changed(it, fails(it.change), (&tree, after)));
     let same = report.same.iter().map(|(source, object)| {
-        let ending = Ending::Fine("judged as before");
+        let ending = Ending::Fine("unchanged");
         Entry::found(tree.start(source), &object.to_string(), ending, Vec::new())
     });
     let skipped = report.skipped.iter();
-    let skipped = skipped.map(|it| Entry::skipped(&tree, it, "no Kubernetes object"));
+    let skipped = skipped.map(|it| Entry::skipped(&tree, it, "not a Kubernetes object"));
     let failures = report.failures.iter().map(|it| Entry::unread(&tree, it));
     let judged = changes.chain(same).chain(skipped).chain(failures);
     let mut entries: Vec<Entry> = judged.chain(useless(report, &tree)).collect();
@@ -52,8 +54,8 @@ fn changed(change: &Change, fails: bool, (tree, after): (&Tree, &Version)) -> En
     Entry::found(begins, &change.object.to_string(), ending, vec![finding])
 }
 
-/// Where the limit or rule stands that makes the difference: the first that is newly broken, or no longer is. What the
-/// newer version does not have any more stands nowhere.
+/// Locates the limit or rule that causes a change: the first that is newly violated or no longer
+/// violated. Returns `None` if its policy is not in the new version.
 fn decisive(change: &Change, (tree, after): (&Tree, &Version)) -> Option<Place> {
     let sign = match change.change {
         Turned::Denied | Turned::Reasons => '+',
@@ -65,7 +67,7 @@ fn decisive(change: &Change, (tree, after): (&Tree, &Version)) -> Option<Place> 
     Some(tree.place(file, position))
 }
 
-/// Limits, rules and exemptions of the newer version that nothing would miss.
+/// Returns an entry for each ineffective limit, rule and Exemption of the new version.
 fn useless<'a>(report: &'a ReviewReport, tree: &'a Tree) -> impl Iterator<Item = Entry> + 'a {
     let unused = report.unused.iter().map(move |it| {
         let name = format!("{} of policy {}", it.clause, it.policy);
@@ -73,7 +75,7 @@ fn useless<'a>(report: &'a ReviewReport, tree: &'a Tree) -> impl Iterator<Item =
             tree,
             &it.source,
             &name,
-            ("LimitUnused", "every object here keeps it"),
+            ("LimitUnused", "not violated by any object"),
         )
     });
     let shadowed = report.shadowed.iter().map(move |it| {
@@ -91,5 +93,5 @@ fn useless<'a>(report: &'a ReviewReport, tree: &'a Tree) -> impl Iterator<Item =
 fn noted(tree: &Tree, source: &Source, name: &str, (word, message): (&'static str, &str)) -> Entry {
     let place = tree.start(source);
     let finding = Finding::new(word, Weight::Note, place.clone(), message);
-    Entry::found(place, name, Ending::Fine("of no use here"), vec![finding])
+    Entry::found(place, name, Ending::Fine("ineffective"), vec![finding])
 }

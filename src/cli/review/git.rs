@@ -1,4 +1,4 @@
-//! The files of a revision, as the program `git` tells them. Nothing is checked out or written.
+//! Reads the files of a revision by running `git`. Nothing is checked out or written.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -6,35 +6,39 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 
-/// How the mode of a link begins.
+/// Prefix of the file mode of a symlink.
 const LINK: &str = "120";
 
-/// A file of a revision: its path from the working directory, and its text.
+/// A file of a revision: its path relative to the working directory, and its content.
 pub type Text = (String, String);
 
-/// The commit that a revision of the repository around the working directory names.
+/// Resolves a revision of the current repository to a commit.
 ///
 /// # Errors
-/// When there is no such revision, no repository, or no `git`.
+/// Fails if the revision, the repository or `git` does not exist.
 pub fn commit(revision: &str) -> anyhow::Result<String> {
-    // Else git would take it for an option.
-    ensure!(!revision.starts_with('-'), "{revision:?} is no revision");
+    // git would parse it as an option.
+    ensure!(
+        !revision.starts_with('-'),
+        "{revision:?} is not a valid revision"
+    );
     let named = format!("{revision}^{{commit}}");
     let found = told(&["rev-parse", "--verify", &named]);
     let found = found.with_context(|| {
         format!(
-            "{revision:?} is neither a file or folder nor a revision that git knows, expected one such as \
-             origin/main; a clone of a single commit has to fetch it first"
+            "{revision:?} is not a file, a directory or a known git revision, expected a \
+             revision such as origin/main; in a shallow clone, fetch it first"
         )
     })?;
     Ok(found.trim().to_owned())
 }
 
-/// The files of a commit that are `wanted` by their path, below these paths, which begin at the working
-/// directory; without any the whole of that. A link is what it leads to, a folder as well as a file.
+/// Reads the files of a commit that are under `roots` and whose path `filter` accepts. `roots` are
+/// relative to the working directory, and default to all of it. Symlinks to files and directories
+/// are followed.
 ///
 /// # Errors
-/// When `git` does not tell one of them.
+/// Fails if `git` cannot read one of the files.
 pub fn files(
     commit: &str,
     below: &[String],
@@ -49,7 +53,7 @@ pub fn files(
             continue;
         }
         match reader.ask(commit, &path)? {
-            // Each once: links may lead around in a circle.
+            // Visit each directory once, because symlinks may form a cycle.
             There::Folder(id) => {
                 if seen.insert(id.clone()) {
                     waiting.extend(listed(&format!("{path}/"), &["--full-tree", &id])?);
@@ -57,7 +61,8 @@ pub fn files(
             }
             there if wanted(&path) => {
                 let text = there.text();
-                let text = text.with_context(|| format!("{path} of {commit} cannot be read"))?;
+                let text =
+                    text.with_context(|| format!("failed to read {path} at commit {commit}"))?;
                 found.push((path, text));
             }
             There::File(_) | There::Nothing(_) => {}
@@ -68,13 +73,13 @@ pub fn files(
     Ok(found)
 }
 
-/// A file or link in a folder of a commit.
+/// A file or symlink in a commit.
 struct Entry {
     path: String,
     is_link: bool,
 }
 
-/// What `git ls-tree` lists, folders opened, with what stands before each path.
+/// Runs `git ls-tree` recursively, and prepends `prefix` to each path.
 fn listed(before: &str, arguments: &[&str]) -> anyhow::Result<Vec<Entry>> {
     let listed = told(&[&["ls-tree", "-r", "-z"][..], arguments].concat())?;
     let entries = listed.split('\0').filter_map(|it| it.split_once('\t'));
@@ -85,38 +90,38 @@ fn listed(before: &str, arguments: &[&str]) -> anyhow::Result<Vec<Entry>> {
     Ok(entries.collect())
 }
 
-/// Whether a commit has a file or folder at a path, which begins at the working directory.
+/// Whether a commit has a file or directory at `path`, which is relative to the working directory.
 ///
 /// # Errors
-/// When `git` does not tell.
+/// Fails if `git` fails.
 pub fn has(commit: &str, path: &str) -> anyhow::Result<bool> {
     let arguments = ["ls-tree", "-z", "--name-only", commit, "--", itself(path)];
     Ok(!told(&arguments)?.is_empty())
 }
 
-/// A path without the slash at its end, behind which git finds no link.
+/// Removes a trailing slash, with which git would not match a symlink.
 fn itself(path: &str) -> &str {
     path.strip_suffix('/').unwrap_or(path)
 }
 
-/// What a command of git writes.
+/// Runs a git command and returns its standard output.
 fn told(arguments: &[&str]) -> anyhow::Result<String> {
     let mut git = Command::new("git");
     let output = git.args(arguments).stdin(Stdio::null()).output();
-    let output = output.context("git cannot be started")?;
+    let output = output.context("failed to run git")?;
     if !output.status.success() {
         let said = String::from_utf8_lossy(&output.stderr);
-        bail!("git says {:?}", said.trim());
+        bail!("git failed: {:?}", said.trim());
     }
-    String::from_utf8(output.stdout).context("a path that is no UTF-8")
+    String::from_utf8(output.stdout).context("git returned a path that is not valid UTF-8")
 }
 
-/// What stands at a path of a commit, behind all links.
+/// The object at a path of a commit, after following symlinks.
 enum There {
     File(Vec<u8>),
-    /// By the name that git has for what is in it.
+    /// A directory, with its tree ID.
     Folder(String),
-    /// Nothing that the commit has, such as what a link out of the repository leads to; a phrase says so.
+    /// Not in the commit, such as the target of a symlink out of the repository. Holds the reason.
     Nothing(String),
 }
 
@@ -124,15 +129,15 @@ impl There {
     fn text(self) -> anyhow::Result<String> {
         match self {
             Self::File(bytes) => {
-                String::from_utf8(bytes).map_err(|_| anyhow!("no UTF-8, expected text in UTF-8"))
+                String::from_utf8(bytes).map_err(|_| anyhow!("file is not valid UTF-8"))
             }
-            Self::Folder(_) => bail!("a folder, expected a file"),
+            Self::Folder(_) => bail!("path is a directory, expected a file"),
             Self::Nothing(why) => bail!(why),
         }
     }
 }
 
-/// One `git` that answers for file after file.
+/// A single `git cat-file --batch` process that serves all reads.
 struct Reader {
     git: Child,
     asks: ChildStdin,
@@ -146,31 +151,31 @@ impl Reader {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
-            .context("git cannot be started")?;
+            .context("failed to run git")?;
         let (asks, answers) = (git.stdin.take(), git.stdout.take());
         Ok(Self {
             git,
-            asks: asks.context("git takes no input")?,
-            answers: BufReader::new(answers.context("git gives no output")?),
+            asks: asks.context("failed to open stdin of git")?,
+            answers: BufReader::new(answers.context("failed to open stdout of git")?),
         })
     }
 
-    /// What stands at a path. The answer begins with a line: a name, what it is, and how many bytes follow. Of a path
-    /// at which nothing is, it is that line alone.
+    /// Looks up a path. The response starts with a header line that has the object ID, its type and
+    /// the number of bytes that follow. For a missing path, there is only the header.
     fn ask(&mut self, commit: &str, path: &str) -> anyhow::Result<There> {
         if path.contains('\n') {
-            return Ok(There::Nothing("its name has a line break".to_owned()));
+            return Ok(There::Nothing("file name contains a newline".to_owned()));
         }
         writeln!(self.asks, "{commit}:./{path}")?;
         self.asks.flush()?;
         let mut head = String::new();
         self.answers.read_line(&mut head)?;
-        ensure!(!head.is_empty(), "git has ended");
+        ensure!(!head.is_empty(), "git exited unexpectedly");
         let words: Vec<&str> = head.split_whitespace().collect();
         let size: Option<usize> = words.last().and_then(|it| it.parse().ok());
         let mut bytes = Vec::new();
         if let Some(size) = size {
-            // A line break follows the text.
+            // A newline follows the content.
             bytes.resize(size.saturating_add(1), 0);
             self.answers.read_exact(&mut bytes)?;
             bytes.pop();
@@ -178,7 +183,7 @@ impl Reader {
         Ok(match words.as_slice() {
             [_, "blob", _] => There::File(bytes),
             [id, "tree", _] => There::Folder((*id).to_owned()),
-            _ => There::Nothing(format!("git says {:?}, expected a file", head.trim())),
+            _ => There::Nothing(format!("git returned {:?}, expected a file", head.trim())),
         })
     }
 

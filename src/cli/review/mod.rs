@@ -1,4 +1,5 @@
-//! `firebreak review`: what another version of policies would say of the chaos objects that there are.
+//! `firebreak review`: compares the verdicts of two versions of the policies on the same chaos
+//! objects.
 
 pub mod compare;
 pub mod diff;
@@ -26,21 +27,23 @@ use version::Version;
 /// Arguments of `review`.
 #[derive(Debug, Clone, Args)]
 pub struct Reviewing {
-    /// The policies as they were: a folder, a file, or a revision of the git repository around
+    /// Old version of the policies: a directory, a file, or a revision of the current git
+    /// repository
     #[arg(long, value_name = "VERSION")]
     from: String,
-    /// The policies as they would be; by default what the working directory holds
+    /// New version of the policies. Defaults to the working directory
     #[arg(long, value_name = "VERSION", default_value = ".")]
     to: String,
-    /// Files or folders of both versions in which the policies are; by default anywhere
+    /// Files or directories that contain the policies, within both versions. By default, all of
+    /// each version is searched
     #[arg(long, value_name = "PATH")]
     policy: Vec<String>,
     #[command(flatten)]
     against: Against,
-    /// What ends with exit code 1: a chaos object that is newly denied, newly allowed, either or nothing
+    /// Changes that cause exit code 1
     #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
     fail_on: FailOn,
-    /// How it is written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -51,25 +54,25 @@ pub struct Reviewing {
     format: Written,
 }
 
-/// What a review fails on.
+/// Changes that fail a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum FailOn {
-    /// What is newly denied, and what is newly allowed.
+    /// Newly denied and newly allowed chaos objects.
     #[default]
     Any,
-    /// What is newly denied.
+    /// Newly denied chaos objects.
     Denied,
-    /// What is newly allowed.
+    /// Newly allowed chaos objects.
     Allowed,
-    /// Nothing.
+    /// Never fail on changes.
     Never,
 }
 
 impl Reviewing {
-    /// Holds both versions against the same objects, and writes what differs.
+    /// Judges the same objects with both versions and writes the differences.
     ///
     /// # Errors
-    /// When a version or the cluster cannot be read, or the output cannot be written.
+    /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let before = Version::read(&self.from, &self.policy)?;
         let after = Version::read(&self.to, &self.policy)?;
@@ -77,12 +80,13 @@ impl Reviewing {
             let (from, to) = (&self.from, &self.to);
             bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
         }
-        // A new folder is in one of them alone.
+        // A new directory exists in only one version, so a path must be missing from both to be an
+        // error.
         let mut missing = before.missing.iter();
         if let Some(path) = missing.find(|it| after.missing.contains(it)) {
             let (from, to) = (&self.from, &self.to);
             bail!(
-                "--policy {path:?} is neither in {from} nor in {to}, expected a path of one of them"
+                "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
             );
         }
         let report = review(&before, &after, self.against.read()?);
@@ -109,7 +113,7 @@ impl Reviewing {
 }
 
 impl FailOn {
-    /// Whether an object ends a review with 1 of which this becomes.
+    /// Whether this kind of change causes exit code 1.
     fn is_for(self, turned: Turned) -> bool {
         match self {
             Self::Any => turned != Turned::Reasons,

@@ -1,4 +1,5 @@
-//! The chaos objects that two versions of policies are held against, and the cluster around them.
+//! Loads the chaos objects on which two versions of the policies are compared, and the cluster
+//! state.
 
 use std::io;
 
@@ -18,11 +19,11 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::request::User;
 
-/// Arguments that say what is judged, and where.
+/// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
 pub struct Against {
-    /// Chaos objects: files, directories, or `-` for standard input. Without them those that the cluster
-    /// has
+    /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the chaos
+    /// objects in the cluster
     paths: Vec<String>,
     #[command(flatten)]
     inputs: Inputs,
@@ -30,30 +31,30 @@ pub struct Against {
     submitter: Submitter,
 }
 
-/// What was read.
+/// The loaded inputs of `review`.
 pub struct Objects {
-    /// What is judged, in order of file and line, or of kind and name.
+    /// Requests to judge, sorted by file and line, or by kind and name.
     pub subjects: Vec<Subject>,
-    /// The cluster.
+    /// State of the cluster.
     pub inventory: Inventory,
-    /// The instant of the judgement.
+    /// Time at which to judge.
     pub now: Timestamp,
-    /// What is not judged, and why.
+    /// Objects that are not judged, by reason and kind.
     pub not_judged: NotJudged,
-    /// Documents found in directories that are no objects.
+    /// Documents found in directories that are not Kubernetes objects.
     pub skipped: Vec<Source>,
-    /// What could not be read.
+    /// Inputs that could not be read.
     pub failures: Vec<Failure>,
 }
 
-/// An object and where it stands.
+/// An object with its source location.
 type Placed = (Source, Object);
 
 impl Against {
-    /// Reads the objects and the cluster, each once.
+    /// Reads the objects and the cluster, each only once.
     ///
     /// # Errors
-    /// When the cluster cannot be read, or there is nothing to judge.
+    /// Fails if the cluster cannot be read or there is nothing to judge.
     pub fn read(&self) -> anyhow::Result<Objects> {
         let home = self.inputs.home()?;
         let reader = Reader::at(&home);
@@ -81,7 +82,7 @@ impl Against {
         Ok(objects)
     }
 
-    /// The cluster, and the chaos objects that it has itself.
+    /// Reads the cluster and the chaos objects in it.
     fn around(&self, reader: &Reader<'_>, given: &Reading) -> anyhow::Result<Around> {
         let meant = &self.inputs.meant;
         if meant.is_live()? {
@@ -104,7 +105,7 @@ impl Against {
             });
         }
         if self.paths.is_empty() {
-            bail!("nothing to hold policies against, expected PATHS, --world or --context");
+            bail!("no objects to compare the policies on, expected PATHS, --world or --context");
         }
         Ok(Around {
             inventory: inventory(given, Origin::Manifests),
@@ -114,12 +115,12 @@ impl Against {
     }
 }
 
-/// A cluster.
+/// State of a cluster.
 struct Around {
     inventory: Inventory,
-    /// The chaos objects that it has.
+    /// Chaos objects in the cluster.
     chaos: Vec<Placed>,
-    /// Kinds of such objects that could not be listed.
+    /// One failure for each chaos kind that could not be listed.
     unlisted: Vec<Failure>,
 }
 
@@ -138,13 +139,14 @@ fn placed(manifest: &Manifest) -> Placed {
     (Source::from(manifest), manifest.object.clone())
 }
 
-/// Leaves out policies, and whatever else is ours: by those the rest is judged.
+/// Removes policies and all other firebreak objects, which the rest is judged by.
 fn judged_by(reading: &mut Reading) {
     let others = |it: &Manifest| it.object.reference().group != GROUP;
     reading.manifests.retain(others);
 }
 
-/// Whether an object says that it is chaos, or nobody can tell. What else a cluster has is how it is.
+/// Whether an object is declared as chaos, or cannot be parsed and might be. All other objects are
+/// just cluster state.
 fn is_chaos(object: &Object) -> bool {
     match fault::read(object, Surroundings::NONE) {
         Ok(found) => found.is_some_and(|it| it.declared),
@@ -152,13 +154,14 @@ fn is_chaos(object: &Object) -> bool {
     }
 }
 
-/// The chaos objects of a live cluster, which stand in no file.
+/// Returns the chaos objects of a live cluster. They have no source file.
 fn chaos(cluster: &Cluster) -> Vec<Placed> {
     let objects = cluster.whole().filter(|it| is_chaos(it)).cloned();
     objects.map(|object| (Source::whole(""), object)).collect()
 }
 
-/// All but those that another of them makes, such as the runs of a schedule: that one is judged.
+/// Removes objects that are created by another of the objects, such as the runs of a schedule. Only
+/// the parent is judged.
 fn independent(objects: Vec<Placed>, not_judged: &mut NotJudged) -> Vec<Placed> {
     let (made, independent) = made_and_others(objects, |(_, object)| object);
     for (_, object) in &made {

@@ -1,4 +1,4 @@
-//! What `review` finds, as a comment on a pull request.
+//! Markdown output of `review`, for a pull request comment.
 
 use std::io::{self, Write};
 
@@ -8,20 +8,20 @@ use super::text::{Frame, beside, counts, differing, idle, list, value};
 use crate::cli::formats::markdown::{code, inert};
 use crate::cli::report::Source;
 
-/// The table of objects.
+/// Frame of the table of objects.
 const TABLE: Frame<'_> = (
     "| object | before | after | why |\n|---|---|---|---|\n",
     "",
     "\n",
 );
 
-/// The most reasons that are told of an object.
+/// Maximum number of reasons shown per object.
 const REASONS: usize = 3;
 
 /// Writes the report as Markdown.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let summary = &report.summary;
     let (denied, allowed) = (summary.denied, summary.allowed);
@@ -39,24 +39,24 @@ pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let failures = report.failures.iter();
     folded(
         out,
-        "Could not be read",
+        "Unreadable inputs",
         failures.map(|it| inert(&it.to_string())),
     )?;
     list(out, TABLE, report.changes.iter().map(row))?;
     let policies = report.policies.iter();
-    folded(out, "What policies say differently", policies.map(policy))?;
+    folded(out, "Policy changes", policies.map(policy))?;
     let unused = report.unused.iter();
     let unused = unused.map(|it| of(&it.source, &it.clause, &it.policy));
-    folded(out, "Limits and rules that every object here keeps", unused)?;
+    folded(out, "Limits and rules that no object violates", unused)?;
     let shadowed = report.shadowed.iter().map(|it| {
         let place = of(&it.source, &it.clause, &it.policy);
         format!("{place}: {}", inert(&beside(it.denied, &it.beside)))
     });
-    folded(out, "Limits and rules that never deny alone", shadowed)?;
+    folded(out, "Limits and rules shadowed by others", shadowed)?;
     let exemptions = report.exemptions.iter();
     folded(
         out,
-        "Exemptions of no use",
+        "Unused or expired Exemptions",
         exemptions.map(|it| inert(&idle(it))),
     )
 }
@@ -66,7 +66,7 @@ fn of(source: &Source, clause: &str, policy: &str) -> String {
     format!("{} of policy {} ({place})", code(clause), code(policy))
 }
 
-/// A list that is opened by those who want it, if there is anything in it.
+/// Writes a collapsed list, unless it is empty.
 fn folded(
     out: &mut dyn Write,
     title: &str,
@@ -83,7 +83,7 @@ fn row(change: &Change) -> String {
     format!("| {object} | {before} | {after} | {} |", why(change))
 }
 
-/// The reasons that came and went; of a long list the first.
+/// Formats the added and removed reasons, up to `MAX_REASONS`.
 fn why(change: &Change) -> String {
     let all: Vec<String> = differing(&change.before, &change.after)
         .map(|(sign, it)| {
@@ -116,8 +116,8 @@ fn policy(changed: &Changed) -> String {
 fn turned(change: &ClauseChange) -> String {
     let shown = |it: &Option<serde_json::Value>| {
         it.as_ref()
-            .map_or_else(|| "nothing".to_owned(), |it| code(&value(it)))
+            .map_or_else(|| "unset".to_owned(), |it| code(&value(it)))
     };
     let (before, after) = (shown(&change.before), shown(&change.after));
-    format!("{} was {before}, is {after}", code(&change.clause))
+    format!("{} changed from {before} to {after}", code(&change.clause))
 }

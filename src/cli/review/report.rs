@@ -1,5 +1,5 @@
-//! What `review` finds, as it writes it for machines; what people read is made of it too. The shapes are a
-//! promise, as those of `check` are.
+//! JSON output of `review`, from which the other formats are also rendered. The format is a stable
+//! API, like that of `check`.
 
 use jiff::Timestamp;
 use serde::Serialize;
@@ -14,30 +14,31 @@ use crate::cli::report::{self, Broken, Failure, Named, NotJudged, Source, VERSIO
 use crate::judge::Verdict;
 use crate::policy::{Enforcement, Reason};
 
-/// What `review --format json` writes.
+/// Output of `review --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReviewReport {
-    /// Version of this shape.
+    /// Version of the report format.
     pub version: &'static str,
-    /// The older version of the policies, as it was named.
+    /// Old version of the policies, as given.
     pub from: String,
-    /// The newer one.
+    /// New version of the policies, as given.
     pub to: String,
-    /// Objects of which something else is said: newly denied ones first, then newly allowed ones.
+    /// Objects whose verdict changed: newly denied ones first, then newly allowed ones.
     pub changes: Vec<Change>,
-    /// Those of which the same is said, for forms that name every object; here they are counted.
+    /// Objects whose verdict is unchanged, for formats that list every object. JSON only counts
+    /// them.
     #[serde(skip)]
     pub same: Vec<(Source, Named)>,
-    /// Policies and exemptions that are new, gone or changed.
+    /// Policies and Exemptions that were added, removed or changed.
     pub policies: Vec<Changed>,
-    /// Limits and rules of the newer version that every object keeps.
+    /// Limits and rules of the new version that no object violates.
     pub unused: Vec<Unused>,
-    /// Limits and rules of the newer version that deny nothing that others would not deny.
+    /// Limits and rules of the new version that only deny objects that others also deny.
     pub shadowed: Vec<Shadowed>,
-    /// Exemptions of the newer version that lift nothing.
+    /// Exemptions of the new version that lift no violation.
     pub exemptions: Vec<IdleExemption>,
-    /// Documents in directories that are no Kubernetes objects, and were not judged.
+    /// Documents in directories that are not Kubernetes objects and were not judged.
     pub skipped: Vec<Source>,
     /// Inputs that could not be read.
     pub failures: Vec<Failure>,
@@ -45,78 +46,78 @@ pub struct ReviewReport {
     pub summary: Summary,
 }
 
-/// An object of which something else is said.
+/// An object whose verdict changed.
 #[derive(Debug, Serialize)]
 pub struct Change {
-    /// Where it stands; an empty file and line 0 where it was read of a live cluster.
+    /// Source location. The file is empty and the line is 0 for an object from a live cluster.
     pub source: Source,
-    /// What it is.
+    /// Identity of the object.
     pub object: Named,
-    /// What becomes of it.
+    /// Kind of change.
     pub change: Turned,
-    /// What the older version says.
+    /// Verdict of the old version.
     pub before: Said,
-    /// What the newer one says.
+    /// Verdict of the new version.
     pub after: Said,
 }
 
-/// What becomes of an object.
+/// Kind of change to a verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Turned {
-    /// It is denied, and was not.
+    /// Newly denied.
     Denied,
-    /// It is not denied, and was.
+    /// No longer denied.
     Allowed,
-    /// Neither, but the reasons are others.
+    /// Only the reasons changed.
     Reasons,
 }
 
-/// A verdict.
+/// Decision and violations of one version.
 #[derive(Debug, Serialize)]
 pub struct Said {
     /// `Allow`, `Warn` or `Deny`.
     pub decision: &'static str,
-    /// Everything that is not kept.
+    /// All violations.
     pub violations: Vec<Broken>,
 }
 
-/// A limit or rule that every object keeps.
+/// A limit or rule that no object violates.
 #[derive(Debug, Serialize)]
 pub struct Unused {
-    /// Where it stands.
+    /// Source location of the limit or rule.
     pub source: Source,
-    /// Its policy.
+    /// Name of its policy.
     pub policy: String,
-    /// What it is.
+    /// Title of the limit or rule.
     pub clause: String,
 }
 
-/// A limit or rule that is never the only one to deny.
+/// A limit or rule that is never the only one to deny an object.
 #[derive(Debug, Serialize)]
 pub struct Shadowed {
-    /// Where it stands.
+    /// Source location of the limit or rule.
     pub source: Source,
-    /// Its policy.
+    /// Name of its policy.
     pub policy: String,
-    /// What it is.
+    /// Title of the limit or rule.
     pub clause: String,
-    /// How many objects it denies.
+    /// Number of objects that it denies.
     pub denied: usize,
-    /// What denies every one of them as well; empty where it is now one, now another.
+    /// Other limits and rules that deny all of these objects; empty if no single one does.
     pub beside: Vec<String>,
 }
 
-/// An exemption that lifts nothing.
+/// An Exemption that lifts no violation.
 #[derive(Debug, Serialize)]
 pub struct IdleExemption {
-    /// Where it stands.
+    /// Source location of the Exemption.
     pub source: Source,
-    /// Its name.
+    /// Name of the Exemption.
     pub name: String,
-    /// Whether it has ended. One that has not lifts nothing of what was judged.
+    /// Whether it has expired. If not, it lifts no violation of the objects that were judged.
     pub expired: bool,
-    /// How many objects the older version lifts something of by an exemption of this name.
+    /// Number of objects for which an Exemption of this name lifts a violation in the old version.
     pub before: usize,
 }
 
@@ -126,22 +127,21 @@ pub struct IdleExemption {
 pub struct Summary {
     /// Chaos objects that both versions judged.
     pub compared: usize,
-    /// Those that are newly denied.
+    /// Objects that are newly denied.
     pub denied: usize,
-    /// Those that are newly allowed.
+    /// Objects that are newly allowed.
     pub allowed: usize,
-    /// Those of which the reasons alone are others.
+    /// Objects for which only the reasons changed.
     pub reasons: usize,
-    /// Those of which the same is said.
+    /// Objects whose verdict is unchanged.
     pub same: usize,
-    /// Those of all of them that cannot be understood, or only in part: they are denied whatever a policy
-    /// says.
+    /// Compared objects that cannot be fully parsed. They are denied regardless of the policies.
     pub unreadable: usize,
     /// Objects that were not judged, by reason and kind.
     pub not_judged: NotJudged,
 }
 
-/// What the objects say of two versions.
+/// Judges the objects with both versions and builds the report.
 #[must_use]
 pub fn review(before: &Version, after: &Version, mut objects: Objects) -> ReviewReport {
     let pairs = compare::judged(&mut objects, &before.set, &after.set);
@@ -159,11 +159,11 @@ pub fn review(before: &Version, after: &Version, mut objects: Objects) -> Review
         summary.count(pair, turn);
         turns.push((turn, pair));
     }
-    // Objects of one kind stay in their order.
+    // The sort is stable, so objects with the same kind of change keep their order.
     turns.sort_by_key(|(turn, _)| *turn);
     let same = turns.iter().filter(|(turn, _)| *turn == Turn::Same);
     let same = same.map(|(_, it)| (it.source.clone(), Named::from(&it.after.subject)));
-    // Of nothing nothing can be told.
+    // Without any objects, nothing can be concluded about the limits.
     let effects = match summary.compared {
         0 => Vec::new(),
         _ => compare::effects(after, &pairs),
@@ -255,7 +255,7 @@ fn shadowed(effects: &[Effect]) -> Vec<Shadowed> {
     shadowed.collect()
 }
 
-/// What there is to say of an exemption: it has ended, or it has begun and lifts nothing.
+/// Reports an Exemption if it has expired, or if it has started and lifts no violation.
 fn idle(exemption: &Manifest, pairs: &[Pair], now: Timestamp) -> Option<IdleExemption> {
     let object = &exemption.object;
     let instant = |key| {

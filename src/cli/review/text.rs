@@ -1,4 +1,4 @@
-//! What `review` finds, for people at a terminal.
+//! Text output of `review`.
 
 use std::fmt::Write as _;
 use std::io::{self, Write};
@@ -12,19 +12,19 @@ use crate::cli::report::{Broken, Source};
 use crate::cli::style::Paint;
 use crate::judge::Decision;
 
-/// The most lines of a list. `--format json` has all of them.
+/// Maximum number of lines in a list. `--format json` has no limit.
 const MOST: usize = 50;
 
-/// The most characters of what is written in a field.
+/// Maximum length of a field value in characters.
 const LONGEST: usize = 200;
 
-/// A list: what stands before it, before each of its lines, and behind it.
+/// Header, per-line prefix and footer of a list.
 pub type Frame<'a> = (&'a str, &'a str, &'a str);
 
 /// Writes the report.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let changes = report.changes.iter().map(changed);
     list(out, ("", "", "\n"), changes)?;
@@ -37,25 +37,29 @@ pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
             &format!("{} of policy {}", it.clause, it.policy),
         )
     });
-    list(out, ("every object here keeps:\n", "  ", "\n"), unused)?;
+    list(out, ("not violated by any object:\n", "  ", "\n"), unused)?;
     let shadowed = report.shadowed.iter().map(|it| {
         let others = beside(it.denied, &it.beside);
         let text = format!("{} of policy {}: {others}", it.clause, it.policy);
         at(&it.source, &text)
     });
-    list(out, ("never alone in denying:\n", "  ", "\n"), shadowed)?;
+    list(
+        out,
+        ("shadowed by other limits or rules:\n", "  ", "\n"),
+        shadowed,
+    )?;
     let exemptions = report.exemptions.iter();
     let exemptions = exemptions.map(|it| at(&it.source, &idle(it)));
-    list(out, ("of no use:\n", "  ", "\n"), exemptions)?;
+    list(out, ("unused or expired:\n", "  ", "\n"), exemptions)?;
     closing::left_aside(out, &report.skipped, &report.failures)?;
     closing::not_judged(out, "not judged", &report.summary.not_judged)?;
     writeln!(out, "{} to {}: {}", report.from, report.to, counts(report))
 }
 
-/// Writes a list, if there is anything in it, and how many lines are left out.
+/// Writes a list unless it is empty, followed by the number of omitted lines.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn list(
     out: &mut dyn Write,
     (before, each, after): Frame<'_>,
@@ -65,7 +69,7 @@ pub fn list(
         return Ok(());
     }
     let more = lines.len().saturating_sub(MOST);
-    let more = (more > 0).then(|| format!("and {more} more, which --format json has"));
+    let more = (more > 0).then(|| format!("and {more} more; use --format json to see all"));
     write!(out, "{before}")?;
     for line in lines.take(MOST).chain(more) {
         writeln!(out, "{each}{line}")?;
@@ -73,7 +77,7 @@ pub fn list(
     write!(out, "{after}")
 }
 
-/// A text behind its place. What was read of a live cluster has none.
+/// Prefixes `text` with its source location. Objects from a live cluster have none.
 fn at(source: &Source, text: &str) -> String {
     match source.line {
         0 => text.to_owned(),
@@ -94,7 +98,7 @@ fn changed(change: &Change) -> String {
     [text].into_iter().chain(reasons).collect()
 }
 
-/// What becomes of an object.
+/// Returns the label for the change of a verdict.
 #[must_use]
 pub fn turn(change: &Change) -> &'static str {
     let denied = change.after.decision == Decision::Deny.name();
@@ -106,7 +110,7 @@ pub fn turn(change: &Change) -> &'static str {
     }
 }
 
-/// What is not said of it any more, behind `-`, and what is said now, behind `+`.
+/// Returns the removed violations prefixed with `-`, and the added ones prefixed with `+`.
 #[must_use]
 pub fn reasons(change: &Change) -> Vec<String> {
     let differing = differing(&change.before, &change.after);
@@ -115,7 +119,7 @@ pub fn reasons(change: &Change) -> Vec<String> {
         .collect()
 }
 
-/// What is not said any more, and what is said now.
+/// Returns the removed violations with `-`, then the added ones with `+`.
 pub fn differing<'s>(
     before: &'s Said,
     after: &'s Said,
@@ -133,7 +137,7 @@ pub fn differing<'s>(
     gone.chain(without(after, before).map(|it| ('+', it)))
 }
 
-/// A violation with its limit, and how it counts where it does not deny.
+/// Formats a violation with its limit, and with its Exemption or enforcement if it does not deny.
 fn told(violation: &Broken) -> String {
     let Broken {
         reason,
@@ -167,20 +171,24 @@ fn policy(changed: &Changed) -> String {
     text
 }
 
-/// A limit or rule that is not as it was, a phrase.
+/// Describes the change of a limit or rule.
 fn turned(change: &ClauseChange) -> String {
     let clause = &change.clause;
     match (&change.before, &change.after) {
         (Some(before), Some(after)) => {
-            format!("{clause}: {} becomes {}", value(before), value(after))
+            format!(
+                "{clause} changed from {} to {}",
+                value(before),
+                value(after)
+            )
         }
-        (None, Some(after)) => format!("{clause} is new: {}", value(after)),
-        (Some(before), None) => format!("{clause} is gone: {}", value(before)),
+        (None, Some(after)) => format!("{clause} added: {}", value(after)),
+        (Some(before), None) => format!("{clause} removed: {}", value(before)),
         (None, None) => clause.clone(),
     }
 }
 
-/// What is written in a field, on one line.
+/// Formats a field value on one line.
 #[must_use]
 pub fn value(value: &serde_json::Value) -> String {
     let text = value.as_str().map(str::to_owned);
@@ -189,43 +197,40 @@ pub fn value(value: &serde_json::Value) -> String {
     shortened(&words.join(" "), LONGEST)
 }
 
-/// How often a limit denies, and what does so as well.
+/// Describes how many objects a limit denies, and what else denies them.
 #[must_use]
 pub fn beside(denied: usize, others: &[String]) -> String {
     match others.first() {
-        Some(other) => format!("{denied} denied, each of them by {other} too"),
-        None => format!("{denied} denied, each of them by another one too"),
+        Some(other) => format!("{denied} denied, all also denied by {other}"),
+        None => format!("{denied} denied, each also denied by another limit or rule"),
     }
 }
 
-/// Why an exemption is of no use.
+/// Describes why an Exemption has no effect.
 #[must_use]
 pub fn idle(exemption: &IdleExemption) -> String {
     let name = &exemption.name;
     match (exemption.expired, exemption.before) {
         (true, _) => format!("Exemption {name} has expired"),
-        (false, 0) => format!("Exemption {name} lifts nothing here"),
-        (false, _) => format!("Exemption {name} lifts nothing here any more"),
+        (false, 0) => format!("Exemption {name} lifts no violation"),
+        (false, _) => format!("Exemption {name} no longer lifts any violation"),
     }
 }
 
-/// The counts of a review in one line.
+/// Returns the one-line summary of a review.
 #[must_use]
 pub fn counts(report: &ReviewReport) -> String {
     let summary = &report.summary;
     let always = [
         (summary.denied, "newly denied"),
         (summary.allowed, "newly allowed"),
-        (summary.reasons, "for other reasons"),
-        (summary.same, "as before"),
+        (summary.reasons, "with different reasons"),
+        (summary.same, "unchanged"),
     ];
     let sometimes = [
-        (
-            summary.unreadable,
-            "not understood, and denied by any policy",
-        ),
+        (summary.unreadable, "unparsable (denied by any policy)"),
         (closing::total(&summary.not_judged), "not judged"),
-        (report.skipped.len(), "no object"),
+        (report.skipped.len(), "skipped"),
         (report.failures.len(), "unreadable"),
     ];
     let parts = always.iter().chain(sometimes.iter().filter(|it| it.0 > 0));

@@ -1,4 +1,4 @@
-//! One version of policies: those of a folder, of a file, or of a revision that git knows.
+//! Loads one version of the policies from a directory, a file or a git revision.
 
 use std::path::Path;
 
@@ -13,25 +13,26 @@ use crate::policy::PolicySet;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::yaml::Position;
 
-/// One version of policies and exemptions.
+/// One version of the policies and Exemptions.
 pub struct Version {
-    /// As it was named.
+    /// The path or revision, as given.
     pub name: String,
-    /// Each with its place.
+    /// Manifests of the policies and Exemptions.
     pub written: Vec<Manifest>,
-    /// All of them, compiled.
+    /// The compiled policies and Exemptions.
     pub set: PolicySet,
-    /// The paths below which they were looked for and that it does not have.
+    /// The search paths that do not exist in this version.
     pub missing: Vec<String>,
 }
 
 impl Version {
-    /// Reads the policies of what `name` is: a file or folder, else a revision. Of a folder or revision
-    /// those `below` some paths alone count, where there are any.
+    /// Reads the policies from `name`, which is a file or directory if one exists, and a git
+    /// revision otherwise. If `search_paths` is not empty, only those paths of a directory or
+    /// revision are searched.
     ///
     /// # Errors
-    /// When there is no such version, or something in it that may be a policy cannot be read: what it
-    /// forbids would not be known.
+    /// Fails if the version does not exist, or if a file that may contain a policy cannot be read,
+    /// because its restrictions would be unknown.
     pub fn read(name: &str, below: &[String]) -> anyhow::Result<Self> {
         let path = Path::new(name);
         let (texts, missing) = if path.exists() {
@@ -45,7 +46,8 @@ impl Version {
         let reader = Reader::default();
         for (file, text) in texts.iter().filter(|(_, text)| may_hold_ours(text)) {
             let reading = reader.read_found(file, text);
-            // What does not name our kinds and cannot be read is a template of something else.
+            // An unreadable file that does not mention firebreak's API group is a template for
+            // something else.
             if text.contains(GROUP) {
                 failures.extend(reading.failures.iter().map(Failure::from));
             }
@@ -67,8 +69,8 @@ impl Version {
 }
 
 impl Version {
-    /// Where a limit or rule of a policy stands, as violations name it, else where the policy begins; nothing where
-    /// there is no such policy.
+    /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
+    /// policy. Returns `None` if there is no such policy.
     #[must_use]
     pub fn place(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
         let mut policies = self.written.iter().filter(|it| it.object.is(GROUP, POLICY));
@@ -85,13 +87,14 @@ impl Version {
     }
 }
 
-/// The paths that a folder does not have. A file is read whatever they are.
+/// Returns the search paths that do not exist in a directory. Search paths do not apply to a single
+/// file.
 fn missing_below(folder: &Path, below: &[String]) -> Vec<String> {
     let missing = below.iter().filter(|it| !folder.join(it).exists());
     missing.filter(|_| folder.is_dir()).cloned().collect()
 }
 
-/// The paths that a commit does not have.
+/// Returns the search paths that do not exist in a commit.
 fn missing_in(commit: &str, below: &[String]) -> anyhow::Result<Vec<String>> {
     let mut missing = Vec::new();
     for path in below {
@@ -106,19 +109,21 @@ fn unreadable(name: &str, failures: &[Failure]) -> anyhow::Error {
     let lines: Vec<String> = failures.iter().map(ToString::to_string).collect();
     let lines = lines.join("\n  ");
     anyhow!(
-        "policies of {name} cannot be read, so that nothing is compared:\n  {lines}\n\
-         --policy names the files or folders that count, where these are none of them"
+        "failed to read the policies of {name}, so nothing was compared:\n  {lines}\nif these \
+         files are not policies, use --policy to select the files or directories that are"
     )
 }
 
-/// Whether a file of a revision would be found in a folder: nothing on the way to it is hidden, but what was named.
+/// Whether a directory walk would find this file of a revision: it has a manifest extension, and no
+/// path component is hidden unless it was named explicitly.
 fn is_found(path: &str, below: &[String]) -> bool {
     let is_named = |part: &str| below.iter().any(|it| it.split('/').any(|it| it == part));
     let is_hidden = |part: &str| part.starts_with('.') && part != ".." && !is_named(part);
     !path.split('/').any(is_hidden) && files::ends_with(Path::new(path), MANIFESTS)
 }
 
-/// Whether a text could name our kinds: as they are spelled, or behind an escape.
+/// Whether `text` could contain firebreak's API group, either literally or through an escape
+/// sequence.
 fn may_hold_ours(text: &str) -> bool {
     text.contains(GROUP) || text.contains('\\')
 }

@@ -1,5 +1,5 @@
-//! Policies as their authors wrote them: compiled, with the place of what is wrong, and taken apart into
-//! the limits, windows and rules that violations name.
+//! Policies in source form. Compiles them with source locations for errors, and splits them into
+//! the limits, windows and rules that violations refer to.
 
 use serde_json::Value;
 
@@ -9,17 +9,17 @@ use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 
-/// Parts of `limits` that hold limits themselves.
+/// Fields of `limits` that contain nested limits.
 const NESTED: [&str; 4] = ["database", "database.backup", "intensity", "maxDurations"];
 
-/// Lists of a policy's expressions, and what one of them is called.
+/// Fields of a policy that list expressions, each with the singular name of an item.
 const EXPRESSIONS: [(&str, &str); 3] = [
     ("matchConditions", "condition"),
     ("rules", "rule"),
     ("variables", "variable"),
 ];
 
-/// What permits everything, written out.
+/// Limit values, as JSON, that impose no restriction.
 const PERMISSIVE: [(&str, &str); 6] = [
     ("protected", "false"),
     ("respectBudgets", "false"),
@@ -29,7 +29,7 @@ const PERMISSIVE: [(&str, &str); 6] = [
     ("database.backup.onUnknown", "\"Allow\""),
 ];
 
-/// Violations that name another limit than the one that was written, since that has a companion.
+/// Pairs of a declared limit and a companion limit under whose name its violations can be reported.
 const COMPANIONS: [(&str, &str); 4] = [
     ("database", "database.primary"),
     ("database", "database.quorum"),
@@ -37,19 +37,19 @@ const COMPANIONS: [(&str, &str); 4] = [
     ("database.backup.maxAge", "database.backup.onUnknown"),
 ];
 
-/// One thing that a policy says.
+/// One limit, window, rule or other field of a policy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Clause {
-    /// Its name, as violations have it: `maxSharePercent`, `windows.allow`, `rule owner`.
+    /// Name as used in violations: `maxSharePercent`, `windows.allow`, `rule owner`.
     pub name: String,
-    /// The field it stands in.
+    /// Path of the field.
     pub field: String,
-    /// What is written there.
+    /// Value of the field.
     pub value: Value,
 }
 
 impl Clause {
-    /// Whether it can be the reason of a violation.
+    /// Whether the clause can cause a violation.
     #[must_use]
     pub fn forbids(&self) -> bool {
         let written = self.value.to_string();
@@ -59,13 +59,13 @@ impl Clause {
         limit || window || self.field.starts_with("spec.rules[")
     }
 
-    /// Whether a violation of what it calls `limit` is one of this.
+    /// Whether a violation of `limit` is a violation of this clause.
     #[must_use]
     pub fn is_meant_by(&self, limit: &str) -> bool {
         self.name == limit || COMPANIONS.contains(&(self.name.as_str(), limit))
     }
 
-    /// What it is and how it is called, as violations tell it.
+    /// Returns the type and name of the clause, as shown in violations.
     #[must_use]
     pub fn title(&self) -> String {
         if self.field.starts_with("spec.limits.") || self.name.starts_with("windows.") {
@@ -76,14 +76,16 @@ impl Clause {
     }
 }
 
-/// A limit as violations name it, with the word for what it is: rules say themselves that they are some.
+/// Prefixes a name from a violation with `limit`, unless it already includes its type, as the names
+/// of rules do.
 #[must_use]
 pub fn titled(limit: &str) -> String {
     let word = if limit.contains(' ') { "" } else { "limit " };
     format!("{word}{limit}")
 }
 
-/// What a policy says, in the order of its fields; of another object every field of its `spec`.
+/// Returns the clauses of a policy in field order. For any other object, returns each field of its
+/// `spec`.
 #[must_use]
 pub fn clauses(object: &Object) -> Vec<Clause> {
     let mut found = Vec::new();
@@ -113,7 +115,7 @@ fn clause(name: &str, parent: &str, value: &Value) -> Clause {
     }
 }
 
-/// The limits below `parent`, which is a path with a dot at its end.
+/// Collects the limits under `parent`, which is a path with a trailing dot.
 fn limits(parent: &str, value: &Value, found: &mut Vec<Clause>) {
     for (key, value) in value.as_object().into_iter().flatten() {
         let name = format!("{parent}{key}");
@@ -142,8 +144,8 @@ fn expressions(field: &str, word: &str, items: &[Value]) -> Vec<Clause> {
     named.collect()
 }
 
-/// The policies and exemptions among manifests. The same object in two files, one of which may be a link to
-/// the other, is one.
+/// Returns the policies and Exemptions among `manifests`. Identical objects in two files count
+/// once, since one file may be a symlink to the other.
 #[must_use]
 pub fn ours(manifests: &[Manifest]) -> Vec<Manifest> {
     let mut found: Vec<Manifest> = Vec::new();
@@ -157,14 +159,14 @@ pub fn ours(manifests: &[Manifest]) -> Vec<Manifest> {
     found
 }
 
-/// The policies and exemptions among manifests, compiled.
+/// Compiles the policies and Exemptions among `manifests`.
 ///
 /// # Errors
-/// All that is wrong with them, each with its place.
+/// Returns every problem with its source location.
 pub fn compile(manifests: &[Manifest]) -> Result<PolicySet, Vec<Failure>> {
     PolicySet::compile(manifests.iter().map(|it| &it.object)).map_err(|errors| {
         let failures = errors.into_iter().map(|error| {
-            // Of two with one name the second is refused.
+            // Of two objects with the same name, the second is rejected.
             let mut backwards = manifests.iter().rev();
             let refused = backwards.find(|it| *it.object.reference() == error.object);
             let place = refused.map(|it| it.positions.locate(&error.problem.field));

@@ -1,4 +1,4 @@
-//! A test: requests, what they are judged with, and what is expected to be said of them.
+//! A policy test: the requests, the fixture to judge them with, and the expected verdicts.
 
 use std::ops::Range;
 use std::path::PathBuf;
@@ -13,75 +13,75 @@ use crate::cli::report::{Failure, Source};
 use crate::judge::judge;
 use crate::request::Request;
 
-/// What a test has to have.
-const NO_POLICY: &str = "a test without a policy, expected `policy` in it, a file with policies that has the \
-                         name of the page, or --policy";
+/// Error for a test without a policy.
+const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a policy file with the same base name as \
+ the Markdown file, or --policy";
 
-/// A file with tests.
+/// A file that contains tests.
 pub struct Sheet {
-    /// Where it is.
+    /// Path of the file.
     pub path: PathBuf,
-    /// Where it is, as messages have it.
+    /// Path as shown in messages.
     pub file: String,
-    /// What it says.
+    /// Content of the file.
     pub text: String,
 }
 
-/// The tests of a file, in their order, and what is wrong with it.
+/// Result of parsing a test file.
 #[derive(Default)]
 pub struct Tests {
-    /// The tests.
+    /// The tests, in file order.
     pub all: Vec<Test>,
-    /// What cannot be read, for which tests are missing.
+    /// Parse errors. The affected tests are missing from `all`.
     pub failures: Vec<Failure>,
-    /// The line that says that it is about something else, where one does.
+    /// Line that shows that the file is not about policies, if any.
     pub skipped: Option<usize>,
 }
 
-/// A test.
+/// A policy test.
 pub struct Test {
-    /// Its name.
+    /// Name of the test.
     pub name: String,
-    /// The line in which it begins.
+    /// Line on which the test starts.
     pub line: usize,
-    /// What it is judged with.
+    /// Cluster and policies to judge with.
     pub scene: Scene,
-    /// What is judged, one after the other.
+    /// Requests to judge, in order.
     pub asked: Vec<Asked>,
-    /// What is expected to be said of each.
+    /// Expected verdict for each request.
     pub expected: Vec<Expected>,
-    /// Where that is written.
+    /// Location of the expectations in the file.
     pub place: Place,
 }
 
-/// A request at an instant.
+/// A request and the time at which to judge it.
 pub struct Asked {
     /// The request.
     pub request: Request,
-    /// The instant.
+    /// Time at which to judge.
     pub now: Timestamp,
 }
 
-/// Where something is written: whole lines of a file, counted from 1, and how each of them begins.
+/// A range of whole lines in a file, with their indentation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Place {
-    /// The lines, the last one excluded.
+    /// 1-based line numbers, with an exclusive end.
     pub lines: Range<usize>,
-    /// What stands in front of it: spaces, or the sign of a list.
+    /// Prefix of each line: spaces or a list marker.
     pub indent: String,
 }
 
 impl Sheet {
-    /// A file that it names: from the folder in which it lies.
+    /// Resolves `name` relative to the directory of this file.
     #[must_use]
     pub fn beside(&self, name: &str) -> PathBuf {
         self.path.with_file_name("").join(name)
     }
 
-    /// The scene of a test that names no policy, with those that every test has.
+    /// Returns `fixture` with the default policies from `base`, for a test that specifies none.
     ///
     /// # Errors
-    /// When there are none.
+    /// Fails if there are no default policies.
     pub fn policed(&self, scene: &Scene, base: &Scene, line: usize) -> Result<Scene, Vec<Failure>> {
         if base.rules.written.is_empty() {
             return Err(vec![self.failure(line, NO_POLICY)]);
@@ -92,13 +92,13 @@ impl Sheet {
         })
     }
 
-    /// Something that is wrong in a line of it.
+    /// Creates a failure at a line of this file.
     #[must_use]
     pub fn failure(&self, line: usize, message: impl Into<String>) -> Failure {
         Failure::at(self.source(line), message)
     }
 
-    /// A line of it.
+    /// Returns the source location of a line of this file.
     #[must_use]
     pub fn source(&self, line: usize) -> Source {
         Source {
@@ -109,10 +109,10 @@ impl Sheet {
 }
 
 impl Test {
-    /// What is said of each request.
+    /// Judges each request and records coverage.
     ///
     /// # Errors
-    /// What is wrong with the policies.
+    /// Fails if the policies do not compile.
     pub fn told(&self, coverage: &mut Coverage) -> Result<Vec<Told>, Vec<Failure>> {
         let policies = self.scene.rules.set()?;
         let inventory = self.scene.world.inventory();

@@ -1,4 +1,5 @@
-//! Which limits and rules of the policies under test some test does not keep, and which none ever asks.
+//! Test coverage of policies: which limits and rules some test violates, and which are never
+//! evaluated.
 
 use std::collections::BTreeMap;
 
@@ -13,16 +14,16 @@ use crate::judge::Verdict;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{Case, asked};
 
-/// A limit or rule of a policy: file and line, the policy, and its name.
+/// Identifies a limit or rule by file, line, policy name and clause name.
 type Name = (String, usize, String, String);
 
-/// What tests did with limits and rules.
+/// Collects the coverage of limits and rules.
 #[derive(Default)]
 pub struct Coverage {
     known: BTreeMap<Name, Seen>,
 }
 
-/// What tests did with one.
+/// Coverage of one limit or rule.
 #[derive(Default)]
 struct Seen {
     title: String,
@@ -30,49 +31,49 @@ struct Seen {
     violated: bool,
 }
 
-/// What `test --format json` writes of it.
+/// Coverage section of `test --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Covered {
-    /// Limits and rules of the policies under test.
+    /// Number of limits and rules in the policies under test.
     pub all: usize,
-    /// Those that some test does not keep.
+    /// Number of them that at least one test violates.
     pub violated: usize,
-    /// The same in percent, rounded down.
+    /// Percentage of them that at least one test violates, rounded down.
     pub percent: usize,
-    /// How many percent were asked for; `null` where none were.
+    /// Value of `--min-coverage`; `null` if not given.
     pub wanted: Option<usize>,
-    /// Those that every test keeps, in order of file and line.
+    /// Limits and rules that no test violates, sorted by file and line.
     pub missing: Vec<Missing>,
 }
 
-/// A limit or rule that every test keeps.
+/// A limit or rule that no test violates.
 #[derive(Debug, Serialize)]
 pub struct Missing {
-    /// Where it stands.
+    /// Source location of the limit or rule.
     pub source: Source,
-    /// Its policy.
+    /// Name of its policy.
     pub policy: String,
-    /// What it is.
+    /// Title of the limit or rule.
     pub clause: String,
-    /// Whether its policy had a say in any test.
+    /// Whether its policy applied in any test.
     pub asked: bool,
 }
 
 impl Missing {
-    /// What it is called.
+    /// Returns the display name.
     #[must_use]
     pub fn name(&self) -> String {
         format!("{} of policy {}", self.clause, self.policy)
     }
 
-    /// Why no test breaks it.
+    /// Returns the reason why it is not covered.
     #[must_use]
     pub fn why(&self) -> &'static str {
         if self.asked {
-            "every test keeps it"
+            "not violated by any test"
         } else {
-            "no test asks it"
+            "not evaluated by any test"
         }
     }
 }
@@ -83,13 +84,13 @@ fn place(policy: &Manifest, clause: &Clause) -> Name {
     (policy.file.clone(), line, name, clause.name.clone())
 }
 
-/// The limits and rules of a policy.
+/// Returns the limits and rules of a policy.
 fn forbidding(policy: &Manifest) -> impl Iterator<Item = Clause> {
     clauses(&policy.object).into_iter().filter(Clause::forbids)
 }
 
 impl Covered {
-    /// The percentage that was asked for, where it was not reached.
+    /// Returns the required percentage if it was not reached.
     #[must_use]
     pub fn short_of(&self) -> Option<usize> {
         self.wanted.filter(|wanted| self.percent < *wanted)
@@ -97,7 +98,7 @@ impl Covered {
 }
 
 impl Coverage {
-    /// Takes note of policies, whether a test asks them or not.
+    /// Registers the limits and rules of policies, whether or not any test evaluates them.
     pub fn know(&mut self, rules: &Rules) {
         let policies = rules
             .written
@@ -111,7 +112,7 @@ impl Coverage {
         }
     }
 
-    /// Takes note of a verdict.
+    /// Records a verdict.
     pub fn count(&mut self, scene: &Scene, question: &Asked, verdict: &Verdict) {
         let (Ok(policies), Some(found)) = (scene.rules.set(), &verdict.assessment) else {
             return;
@@ -139,7 +140,7 @@ impl Coverage {
         }
     }
 
-    /// What came of it, where this many percent are `wanted`.
+    /// Builds the coverage report. `min_percent` is the required percentage, if any.
     #[must_use]
     pub fn covered(&self, wanted: Option<usize>) -> Covered {
         let (all, missing) = (self.known.len(), self.missing());

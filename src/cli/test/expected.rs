@@ -1,44 +1,45 @@
-//! What is expected of a verdict, and how it is held against what is said.
+//! Expected verdicts, and their comparison with actual ones.
 //!
-//! A verdict is written as a decision and a line for each reason. Of a reason as much is compared as is
-//! written: its word alone, the limit too, or the whole sentence. `...` stands for any other reasons.
+//! A verdict is written as a decision followed by one line per reason. A reason is compared only as
+//! far as it is written: the reason name alone, with the limit, or with the full message. `...`
+//! matches any other reasons.
 
 use serde::Serialize;
 
 use crate::judge::Verdict;
 use crate::policy::Violation;
 
-/// How a verdict begins. One that is not judged is no permission.
+/// The decisions that a verdict can start with. `NotJudged` is distinct from `Allow`.
 pub const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
 
-/// Stands for reasons that are not named.
+/// Wildcard that matches any reasons that are not listed.
 pub const OTHERS: &str = "...";
 
-/// What is said of one request.
+/// Actual verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Told {
     /// One of [`DECISIONS`].
     pub decision: &'static str,
-    /// A reason each: its word, the policy and its limit, the sentence, and on a line of its own what would be
-    /// accepted.
+    /// One item per violation: its reason, policy, limit and message, with the remedy on a second
+    /// line.
     pub reasons: Vec<String>,
 }
 
-/// What is expected to be said of one request.
+/// Expected verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Expected {
     /// One of [`DECISIONS`].
     pub decision: String,
-    /// How each reason begins.
+    /// Prefix of each expected reason.
     pub reasons: Vec<String>,
-    /// Whether there may be others.
+    /// Whether additional reasons are accepted.
     pub open: bool,
 }
 
-/// A line of a difference.
+/// A line of a diff.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Line {
-    /// `-`: expected and not said. `+`: said and not expected. A space: both.
+    /// `-` if only expected, `+` if only actual, a space if both.
     pub sign: char,
     /// The decision, or a reason.
     pub text: String,
@@ -81,16 +82,17 @@ fn reason(violation: &Violation) -> String {
     }
 }
 
-/// Whether a reason begins with what was written, which ends with a word.
+/// Whether `reason` starts with `prefix`, and the prefix ends at a word boundary.
 fn begins(written: &str, reason: &str) -> bool {
     let rest = reason.strip_prefix(written);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ':', ';', ',', '\n']))
 }
 
-/// Reads what is expected of one request after the other.
+/// Parses a sequence of expected verdicts.
 ///
 /// # Errors
-/// The index of a line that belongs to none, and what would be accepted there.
+/// Returns the index of a line that belongs to no verdict, and a message that lists what is
+/// accepted there.
 pub fn read(text: &str) -> Result<Vec<Expected>, (usize, String)> {
     let mut all: Vec<Expected> = Vec::new();
     for (index, line) in text.lines().map(str::trim_end).enumerate() {
@@ -107,7 +109,7 @@ pub fn read(text: &str) -> Result<Vec<Expected>, (usize, String)> {
         }
     }
     for expected in &mut all {
-        // Whoever names no reason does not ask for any.
+        // An expectation without reasons accepts any reasons.
         expected.open |= expected.reasons.is_empty();
     }
     Ok(all)
@@ -126,7 +128,7 @@ impl Expected {
         }
     }
 
-    /// Holds it against what is said.
+    /// Compares the expectation with the actual verdict.
     #[must_use]
     pub fn against(&self, told: &Told) -> Vec<Line> {
         let line = |sign, text: &str| Line {
@@ -143,7 +145,7 @@ impl Expected {
             let said = told.reasons.iter().any(|reason| begins(written, reason));
             lines.push(line(if said { ' ' } else { '-' }, written));
         }
-        // Another decision is explained by its reasons.
+        // If the decision differs, show all reasons, because they explain why.
         if !self.open || !same {
             let expected =
                 |reason: &&String| self.reasons.iter().any(|written| begins(written, reason));
@@ -153,14 +155,15 @@ impl Expected {
         lines
     }
 
-    /// Whether it was written with whole sentences; `None` where it has no reason to tell by.
+    /// Whether the reasons are written with full messages. `None` if there are no reasons.
     #[must_use]
     pub fn is_whole(&self) -> Option<bool> {
         let mut reasons = self.reasons.iter();
         (!self.reasons.is_empty()).then(|| reasons.any(|reason| reason.contains("  ")))
     }
 
-    /// What would have to be expected of this verdict, with `whole` sentences or with words alone.
+    /// Builds the expectation that matches a verdict, with full messages if `full` is set, and with
+    /// reason names only otherwise.
     #[must_use]
     pub fn of(told: &Told, whole: bool) -> Self {
         let mut reasons: Vec<String> = Vec::new();
@@ -178,7 +181,7 @@ impl Expected {
         }
     }
 
-    /// The lines of a block that expects this.
+    /// Returns the lines of the `text expected` block for this expectation.
     pub fn lines(&self) -> impl Iterator<Item = &str> {
         let reasons = self.reasons.iter().flat_map(|reason| reason.lines());
         let others = self.open && !self.reasons.is_empty();
@@ -190,8 +193,8 @@ impl Expected {
     }
 }
 
-/// Holds what is expected against what is said, one request after the other. Where there are more of one
-/// than of the other, those that are left are missing or too many.
+/// Compares expected and actual verdicts pairwise. If the counts differ, the extra ones are
+/// reported as missing or unexpected.
 #[must_use]
 pub fn compare(expected: &[Expected], told: &[Told]) -> Vec<Line> {
     let mut lines = Vec::new();
@@ -229,7 +232,7 @@ mod tests {
         }
     }
 
-    /// The difference between this text and what is told.
+    /// Returns the diff between the expectation in `text` and the sample verdict.
     fn difference(text: &str) -> String {
         let lines = compare(&read(text).unwrap(), &[told()]);
         let signed = lines.iter().filter(|line| line.sign != ' ');

@@ -1,16 +1,17 @@
-//! How tests went, for pipelines: a case a test, and one for each limit or rule that none of them breaks.
+//! Converts a `test` report to findings for CI systems: one entry per test, and one per limit or
+//! rule that no test violates.
 
 use super::coverage::Missing;
 use super::report::{TestReport, TestResult, covered};
 use crate::cli::formats::place::Tree;
 use crate::cli::formats::{Ending, Entry, Finding, Findings, Weight};
 
-/// The findings of a report.
+/// Converts a report to findings.
 #[must_use]
 pub fn of(report: &TestReport) -> Findings {
     let tree = Tree::here();
     let results = report.results.iter().map(|it| tested(it, &tree));
-    let about = "about backups and not about policies";
+    let about = "tests backups, not policies";
     let skipped = report.skipped.iter();
     let skipped = skipped.map(|it| Entry::skipped(&tree, it, about));
     let failures = report.failures.iter().map(|it| Entry::unread(&tree, it));
@@ -43,7 +44,7 @@ fn tested(result: &TestResult, tree: &Tree) -> Entry {
     };
     let finding = failed.then(|| {
         let difference = result.difference.join("\n");
-        let message = format!("what is said (+) is not what is expected (-):\n{difference}");
+        let message = format!("actual verdict (+) differs from expected (-):\n{difference}");
         Finding::new("TestFailed", Weight::Error, place.clone(), &message)
     });
     Entry::found(
@@ -54,7 +55,8 @@ fn tested(result: &TestResult, tree: &Tree) -> Entry {
     )
 }
 
-/// A limit or rule that no test breaks. Where tests fall `short` of what is asked for, it is what they fall short by.
+/// Builds the entry for a limit or rule that no test violates. It is an error if coverage is
+/// `below_minimum`.
 fn untested(missing: &Missing, short: bool, tree: &Tree) -> Entry {
     let place = tree.start(&missing.source);
     let (name, why) = (missing.name(), missing.why());

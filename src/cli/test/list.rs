@@ -1,4 +1,5 @@
-//! Tests as YAML: a document with a list `tests`. What stands beside the list counts for all of it.
+//! Parses YAML tests: documents with a `tests` list. The other top-level fields apply to every test
+//! in the list.
 
 use std::rc::Rc;
 
@@ -15,10 +16,10 @@ use crate::cli::report::Failure;
 use crate::request::User;
 use crate::yaml::{self, Document, Position};
 
-/// Names of files and folders, or objects as they stand.
+/// Paths of files and directories, or inline objects.
 type Things = Vec<Value>;
 
-/// A document with tests.
+/// A document that contains tests.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
@@ -30,7 +31,7 @@ struct Written {
     tests: Vec<Case>,
 }
 
-/// One of them.
+/// An item of `tests`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {
@@ -48,7 +49,7 @@ struct Case {
     expect: Verdict,
 }
 
-/// What one expects.
+/// The `expect` field of a test.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Verdict {
@@ -56,25 +57,25 @@ struct Verdict {
     reasons: Option<Vec<String>>,
 }
 
-/// A list, and what it is read with.
+/// Parser for a YAML test file.
 pub struct List<'a> {
     /// The file.
     pub sheet: &'a Sheet,
-    /// Where files are read.
+    /// Cache through which referenced files are read.
     pub shelf: &'a Shelf<'a>,
-    /// What everything is judged with that says nothing else.
+    /// Default cluster and policies.
     pub base: &'a Scene,
-    /// When it is judged.
+    /// Default time at which to judge.
     pub now: Timestamp,
 }
 
-/// Whether a text may have such a list: most files beside policies have none.
+/// Cheap check for a `tests` list. Most files next to policies have none.
 fn may_have_tests(text: &str) -> bool {
     text.contains("\"tests\"") || text.lines().any(|line| line.starts_with("tests:"))
 }
 
 impl List<'_> {
-    /// The tests of the file.
+    /// Parses the tests of the file.
     #[must_use]
     pub fn tests(&self) -> Tests {
         let mut tests = Tests::default();
@@ -119,14 +120,14 @@ impl List<'_> {
         }
     }
 
-    /// The document as what it has to be; what is wrong with it has its place.
+    /// Deserializes a document. Errors have a source location.
     fn read(&self, document: &Document) -> Result<Written, Failure> {
         serde_path_to_error::deserialize(&document.value).map_err(|error| {
             let path = error.path().to_string();
             let path = path.trim_matches('.');
             let mut message = error.inner().to_string();
             if !message.contains("expected") {
-                message.push_str(", expected it to be there");
+                message.push_str(", expected it to be set");
             }
             let place = if path.is_empty() { "" } else { ": " };
             self.wrong((document, path), &format!("{path}{place}{message}"))
@@ -159,7 +160,7 @@ impl List<'_> {
         Ok(outer.with_world(&world).with_rules(&policies))
     }
 
-    /// The manifests that are named, or stand there.
+    /// Reads the manifests at a path, or an inline object.
     fn given(
         &self,
         thing: &Value,
@@ -175,7 +176,7 @@ impl List<'_> {
                 whole(Rc::new(reading))
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) => {
-                let message = format!("{path}: {thing}, expected the name of a file, or an object");
+                let message = format!("{path}: {thing}, expected a file name or an object");
                 Err(vec![self.wrong((document, path), &message)])
             }
         }
@@ -201,7 +202,7 @@ impl List<'_> {
             vec![self.wrong((document, path), &message)]
         };
         let [Manifest { object, .. }] = given.manifests.as_slice() else {
-            let found = format!("{} objects, expected one", given.manifests.len());
+            let found = format!("found {} objects, expected one", given.manifests.len());
             return Err(wrong(&path, &found));
         };
         let user = User {
@@ -232,7 +233,7 @@ impl List<'_> {
         })
     }
 
-    /// The lines of a field: its own, and those that stand further in.
+    /// Returns the lines of a field: its first line and the more deeply indented ones that follow.
     fn place(&self, start: Position) -> Place {
         let mut lines = self.sheet.text.lines().skip(start.line.saturating_sub(1));
         let before = start.column.saturating_sub(1);
@@ -240,7 +241,7 @@ impl List<'_> {
         let blank = |line: &str| line.trim().is_empty();
         let further = |line: &&str| blank(line) || line.len() - line.trim_start().len() > before;
         let below: Vec<&str> = lines.take_while(further).collect();
-        // What is blank behind it belongs to nobody.
+        // Trailing blank lines are not part of the field.
         let last = below.iter().rposition(|line| !blank(line));
         Place {
             indent: indent.collect(),
@@ -249,7 +250,7 @@ impl List<'_> {
     }
 }
 
-/// Whether a document is meant as a list of tests, and not as an object that has one.
+/// Whether a document is a test list, rather than a Kubernetes object with a `tests` field.
 fn is_list(value: &Value) -> bool {
     value.get("tests").is_some() && value.get("kind").is_none()
 }
@@ -270,7 +271,7 @@ impl From<Verdict> for Expected {
     }
 }
 
-/// A field that expects this, on one line.
+/// Formats an expectation as a one-line `expect` field.
 #[must_use]
 pub fn field(expected: &Expected) -> String {
     let written = |reason: &String| {

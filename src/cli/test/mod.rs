@@ -1,4 +1,4 @@
-//! `firebreak test`: tests of policies, which say what is expected of chaos objects.
+//! `firebreak test`: runs policy tests, which specify the expected verdicts on chaos objects.
 
 pub mod case;
 pub mod coverage;
@@ -33,41 +33,43 @@ use report::{TestReport, TestResult, signed};
 use scene::{Scene, Shelf};
 use update::Edit;
 
-/// The endings of files that may hold tests.
+/// Extensions of files that may contain tests.
 const ENDINGS: &[&str] = &["md", "yaml", "yml", "json"];
 
-/// When everything is judged that says no other time: a test says the same on every day. It is a Tuesday.
+/// Default time for tests, fixed so that results do not depend on the day they run. It is a
+/// Tuesday.
 const NOON: &str = "2026-11-24T12:00:00Z";
 
 /// Arguments of `test`.
 #[derive(Debug, Clone, Args)]
 pub struct Testing {
-    /// Files and directories with tests: Markdown, or YAML with a list `tests`
+    /// Files or directories with tests, written in Markdown or as YAML with a `tests` list
     #[arg(required = true)]
     paths: Vec<String>,
-    /// Policies and exemptions of tests that name none: files or directories
+    /// Files or directories with the policies and Exemptions for tests that do not specify their
+    /// own
     #[arg(long)]
     policy: Vec<String>,
-    /// The cluster to which tests add their own: files or directories of `kubectl get -o yaml` or
-    /// `firebreak snapshot`
+    /// Files or directories with the base cluster state that tests add to, from
+    /// `kubectl get -o yaml` or `firebreak snapshot`
     #[arg(long)]
     world: Vec<String>,
-    /// Namespace of objects that name none
+    /// Namespace for objects that do not specify one
     #[arg(long, short, default_value = "default")]
     namespace: String,
-    /// The instant at which tests judge that name none, RFC 3339
+    /// Time at which to judge in tests that do not specify one, in RFC 3339 format
     #[arg(long, default_value = NOON)]
     now: Timestamp,
-    /// Run only tests whose name has this text in it
+    /// Run only the tests whose name contains this text
     #[arg(long, value_name = "TEXT")]
     only: Vec<String>,
-    /// Write anew what failing tests expect, for you to look at the difference
+    /// Rewrite the expectations of failing tests in place, so that you can review the diff
     #[arg(long)]
     update: bool,
-    /// Exit 1 where tests break less than this share of the limits and rules
+    /// Exit with code 1 if the tests violate less than this percentage of the limits and rules
     #[arg(long, value_name = "PERCENT", conflicts_with = "only")]
     min_coverage: Option<usize>,
-    /// How it is written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -78,7 +80,7 @@ pub struct Testing {
     format: Written,
 }
 
-/// What all tests share, and what came of them.
+/// State shared by all tests, and their results.
 struct Session<'a> {
     testing: &'a Testing,
     shelf: Shelf<'a>,
@@ -88,10 +90,11 @@ struct Session<'a> {
 }
 
 impl Testing {
-    /// Runs the tests and writes how they went.
+    /// Runs the tests and writes the results.
     ///
     /// # Errors
-    /// When what all of them need cannot be read, there is no test, or something cannot be written.
+    /// Fails if the shared inputs cannot be read, there are no tests, or a file or the output
+    /// cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let reader = Reader {
             namespace: &self.namespace,
@@ -117,13 +120,13 @@ impl Testing {
         tidy(&mut report.failures);
         if report.results.is_empty() && report.failures.is_empty() {
             bail!(
-                "no test in {}, expected a heading with `yaml object` and `text expected` below it, or YAML \
-                 with a list `tests`{}",
+                "no tests found in {}, expected a heading followed by `yaml object` and `text \
+                 expected` blocks, or YAML with a `tests` list{}",
                 self.paths.join(", "),
                 if self.only.is_empty() {
                     ""
                 } else {
-                    ", of a name that --only has"
+                    ", with a name that matches --only"
                 }
             );
         }
@@ -140,7 +143,7 @@ impl Testing {
         Ok(Outcome::of(failed, report.failures.len()))
     }
 
-    /// What every test has that names nothing else.
+    /// Loads the default fixture from `--world` and `--policy`.
     fn base(&self, shelf: &Shelf<'_>) -> anyhow::Result<Scene> {
         let read = |paths: &[String]| {
             let given = paths.iter().map(|path| shelf.file(Path::new(path)));
@@ -150,8 +153,8 @@ impl Testing {
                 anyhow::anyhow!("{}", lines.join("\n"))
             })
         };
-        let world = read(&self.world).context("the world cannot be read")?;
-        let rules = read(&self.policy).context("a policy cannot be read")?;
+        let world = read(&self.world).context("failed to read world")?;
+        let rules = read(&self.policy).context("failed to read policy")?;
         Ok(Scene::default().with_world(&world).with_rules(&rules))
     }
 
@@ -161,7 +164,7 @@ impl Testing {
     }
 }
 
-/// Leaves out what was said before: tests may need the same file.
+/// Removes duplicate failures, which occur when several tests use the same file.
 fn tidy(failures: &mut Vec<Failure>) {
     let mut told = std::collections::BTreeSet::new();
     failures.retain(|failure| told.insert(failure.to_string()));
@@ -172,7 +175,7 @@ impl Session<'_> {
     fn sheet(&mut self, path: PathBuf) -> anyhow::Result<()> {
         let file = path.display().to_string();
         let text = files::text(&path).map_err(|why| anyhow::anyhow!("{file}: {why}"))?;
-        // Behind a byte order mark neither a heading nor a key would be seen to begin.
+        // A byte order mark would hide a heading or key on the first line.
         let text = text.trim_start_matches('\u{feff}').to_owned();
         let sheet = Sheet { path, file, text };
         let Tests {
@@ -217,7 +220,7 @@ impl Session<'_> {
         }
     }
 
-    /// Runs a test; answers how it would have to be written where that is asked for.
+    /// Runs a test. With `--update`, returns the edit that makes a failing test pass.
     fn test(&mut self, sheet: &Sheet, test: &Test, usual: bool) -> Option<Edit> {
         let verdicts = match test.told(&mut self.coverage) {
             Ok(verdicts) => verdicts,

@@ -1,5 +1,5 @@
-//! Tests as Markdown: a heading is a test, and the fenced blocks below it say what is given and what is
-//! expected. Worlds and policies also count for the headings below theirs.
+//! Parses Markdown tests. Each heading is a test, and the fenced blocks under it give the inputs
+//! and the expectation. Worlds and policies also apply to subheadings.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -15,13 +15,13 @@ use crate::cli::inputs::manifest::Reading;
 use crate::cli::report::Failure;
 use crate::request::User;
 
-/// What a block may be. With `text` in place of `yaml` it holds names of files.
+/// The accepted block types. With `text` instead of `yaml`, a block lists file names.
 const PARTS: &str = "`yaml policy`, `yaml world`, `yaml object` or `text expected`";
 
-/// The word of blocks that are about backups: pages with them are no tests of policies.
+/// Block type used by backup tests. A file with such a block is not a policy test.
 const DATABASE: &str = "database";
 
-/// A heading and the blocks below it.
+/// A heading and the blocks under it.
 #[derive(Debug, Default)]
 struct Section {
     name: String,
@@ -33,31 +33,31 @@ struct Section {
 /// A fenced block.
 #[derive(Debug)]
 struct Block {
-    /// `yaml` or `text`, where it is.
+    /// Language from the info string, such as `yaml` or `text`. May be empty.
     language: String,
-    /// What it holds.
+    /// Block type, such as `policy` or `object`.
     part: String,
-    /// What else is said of it.
+    /// Remaining tokens of the info string.
     options: Vec<String>,
     text: String,
     line: usize,
     place: Place,
 }
 
-/// A page, and what it is read with.
+/// Parser for a Markdown test file.
 pub struct Page<'a> {
-    /// The page.
+    /// The file.
     pub sheet: &'a Sheet,
-    /// Where files are read.
+    /// Cache through which referenced files are read.
     pub shelf: &'a Shelf<'a>,
-    /// What everything is judged with that says nothing else.
+    /// Default cluster and policies.
     pub base: &'a Scene,
-    /// When it is judged.
+    /// Default time at which to judge.
     pub now: Timestamp,
 }
 
 impl Page<'_> {
-    /// The tests of the page.
+    /// Parses the tests of the file.
     #[must_use]
     pub fn tests(&self) -> Tests {
         let sections = sections(&self.sheet.text);
@@ -68,7 +68,7 @@ impl Page<'_> {
             return tests;
         }
         let start = self.base.without_rules();
-        // Where the scene of a heading cannot be read there is none for those below it either.
+        // If the fixture of a heading cannot be read, its subheadings have none either.
         let mut around: Vec<(usize, Option<Scene>)> = vec![(0, Some(start))];
         for section in &sections {
             while around.len() > 1 && around.last().is_some_and(|it| it.0 >= section.level) {
@@ -90,7 +90,7 @@ impl Page<'_> {
         tests
     }
 
-    /// The scene of a heading: that of the headings above it, and what its own blocks add.
+    /// Builds the fixture of a heading: that of its parents, extended by its own blocks.
     fn scene(&self, section: &Section, outer: &Scene) -> Result<Scene, Vec<Failure>> {
         let of = |part: &str| {
             let blocks = section.blocks.iter().filter(|block| block.part == part);
@@ -101,7 +101,7 @@ impl Page<'_> {
         Ok(outer.with_world(&of("world")?).with_rules(&of("policy")?))
     }
 
-    /// What a block holds: manifests, or the names of files with them, one a line.
+    /// Reads the manifests of a block, which contains either YAML or one file name per line.
     fn given(&self, block: &Block) -> Result<Vec<Rc<Reading>>, Vec<Failure>> {
         if block.language == "text" {
             let names = block.text.lines().map(str::trim);
@@ -110,20 +110,23 @@ impl Page<'_> {
                 .map(|name| self.shelf.file(&self.sheet.beside(name)))
                 .collect();
         }
-        // Its lines are counted from the beginning of the page.
+        // Pad the text, so that line numbers are relative to the start of the file.
         let text = "\n".repeat(block.line) + &block.text;
         let reading = self.shelf.reader.read_text(&self.sheet.file, &text);
         whole(Rc::new(reading)).map(|reading| vec![reading])
     }
 
-    /// The test of a heading; `None` where it is none.
+    /// Parses the test under a heading. Returns `None` if the heading is not a test.
     fn test(&self, section: &Section, scene: &Scene) -> Result<Option<Test>, Vec<Failure>> {
         let wrong = |line: usize, message: &str| Err(vec![self.sheet.failure(line, message)]);
         let blocks = &section.blocks;
         let objects = || blocks.iter().filter(|block| block.part == "object");
         let Some(last) = blocks.iter().rfind(|block| block.part == "expected") else {
             return match objects().next() {
-                Some(block) => wrong(block.line, "an object without `text expected` below it"),
+                Some(block) => wrong(
+                    block.line,
+                    "object has no expectation, expected a `text expected` block after it",
+                ),
                 None => Ok(None),
             };
         };
@@ -137,7 +140,7 @@ impl Page<'_> {
             if late || (block.part == "expected" && block.line < last.line) {
                 return wrong(
                     block.line,
-                    "expected one `text expected`, as the last of the test",
+                    "expected exactly one `text expected` block, as the last block of the test",
                 );
             }
         }
@@ -146,7 +149,10 @@ impl Page<'_> {
             asked.extend(self.asked(block)?);
         }
         if asked.is_empty() {
-            return wrong(last.line, "nothing is judged, expected `yaml object` above");
+            return wrong(
+                last.line,
+                "test has no object, expected a `yaml object` block before this one",
+            );
         }
         let expected = expected::read(&last.text).map_err(|(index, message)| {
             vec![self.sheet.failure(last.place.lines.start + index, message)]
@@ -161,8 +167,8 @@ impl Page<'_> {
         }))
     }
 
-    /// The scene with policies: where the page names none those of the file beside it that has its name,
-    /// else those of every test.
+    /// Adds policies to a fixture that has none: those of the YAML file with the same base name, or
+    /// else the default ones.
     fn policed(&self, scene: &Scene, line: usize) -> Result<Scene, Vec<Failure>> {
         if !scene.rules.written.is_empty() {
             return Ok(scene.clone());
@@ -177,7 +183,7 @@ impl Page<'_> {
         self.sheet.policed(scene, self.base, line)
     }
 
-    /// What a block asks for.
+    /// Parses the requests of an `object` block.
     fn asked(&self, block: &Block) -> Result<Vec<Asked>, Vec<Failure>> {
         let wrong = |message: String| vec![self.sheet.failure(block.line, message)];
         let (mut user, mut now) = (User::default(), self.now);
@@ -196,7 +202,7 @@ impl Page<'_> {
                     })?;
                 }
                 _ => {
-                    let expected = "`at` and a time, `user=NAME` or `group=NAME`";
+                    let expected = "`at TIME`, `user=NAME` or `group=NAME`";
                     return Err(wrong(format!("{option:?}, expected {expected}")));
                 }
             }
@@ -217,7 +223,7 @@ fn line_of(text: &str, offset: usize) -> usize {
     text.get(..offset).unwrap_or_default().matches('\n').count() + 1
 }
 
-/// The headings of a page, and what stands before the first one.
+/// Splits Markdown into sections: one for the text before the first heading, and one per heading.
 fn sections(text: &str) -> Vec<Section> {
     let (mut done, mut section) = (Vec::new(), Section::default());
     let (mut in_heading, mut in_block) = (false, false);
@@ -250,7 +256,7 @@ fn sections(text: &str) -> Vec<Section> {
 }
 
 impl Block {
-    /// A block with these words behind its fence, in this part of the page.
+    /// Creates a block from its info string and its byte range in `markdown`.
     fn new(info: &str, page: &str, range: Range<usize>) -> Self {
         let line = line_of(page, range.start);
         let written = page.get(range.clone()).unwrap_or_default();
@@ -260,11 +266,11 @@ impl Block {
         let closed = count > 1 && (last.starts_with("```") || last.starts_with("~~~"));
         let before = page.get(..range.start).unwrap_or_default();
         let indent = before.rsplit('\n').next().unwrap_or_default();
-        // The sign of a list stands in front of its first line alone.
+        // A list marker appears only on the first line of its item.
         let indent = indent.chars().map(|it| if it == '>' { it } else { ' ' });
         let mut words = info.split_whitespace().map(str::to_owned);
         let language = words.next().unwrap_or_default();
-        // Other languages have other words.
+        // Info strings of other languages have their own meaning.
         let ours = ["yaml", "text"].contains(&language.as_str());
         let part = words.next().filter(|_| ours).unwrap_or_default();
         Self {

@@ -1,4 +1,4 @@
-//! How tests went, for people and for machines. The shape for machines is a promise, as that of `check` is.
+//! Text, Markdown and JSON output of `test`. The JSON format is a stable API, like that of `check`.
 
 use std::io::{self, Write};
 
@@ -11,37 +11,38 @@ use crate::cli::report::{Failure, Source};
 use crate::cli::style::Paint;
 use crate::object::{on_one_line, visible};
 
-/// What `test --format json` writes.
+/// Output of `test --format json`.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TestReport {
-    /// Version of this shape.
+    /// Version of the report format.
     pub version: &'static str,
-    /// One result a test, in order of file and line.
+    /// One result per test, sorted by file and line.
     pub results: Vec<TestResult>,
-    /// What the policies under test were asked; `null` where only some tests were run.
+    /// Coverage of the policies under test; `null` if only some tests were run.
     pub coverage: Option<Covered>,
-    /// Pages that are about something else.
+    /// Markdown files that are not policy tests.
     pub skipped: Vec<Source>,
-    /// What could not be read, for which tests are missing.
+    /// Inputs that could not be read. The affected tests were not run.
     pub failures: Vec<Failure>,
     /// Counts.
     pub summary: Summary,
 }
 
-/// How a test went.
+/// Result of one test.
 #[derive(Debug, Serialize)]
 pub struct TestResult {
-    /// Where it begins.
+    /// Location of the start of the test.
     pub source: Source,
-    /// Its name.
+    /// Name of the test.
     pub name: String,
-    /// `passed`, `failed`, or `rewritten`: it failed, and expects now what was said.
+    /// `passed`, `failed` or `rewritten`. A rewritten test failed, and now expects the actual
+    /// verdict.
     pub outcome: &'static str,
-    /// What was said, a verdict for each object.
+    /// Actual verdict for each object.
     pub verdicts: Vec<Told>,
-    /// What was expected and not said, behind `-`; what was said and not expected, behind `+`; both, behind
-    /// a space. Empty where the test passed.
+    /// Diff lines: `-` if only expected, `+` if only actual, a space if both. Empty if the test
+    /// passed.
     pub difference: Vec<String>,
 }
 
@@ -50,15 +51,15 @@ pub struct TestResult {
 pub struct Summary {
     /// Tests that were run.
     pub tests: usize,
-    /// Those that passed.
+    /// Tests that passed.
     pub passed: usize,
-    /// Those that failed.
+    /// Tests that failed.
     pub failed: usize,
-    /// Those that were written anew.
+    /// Tests whose expectation was rewritten.
     pub rewritten: usize,
 }
 
-/// A difference as lines, each with its sign.
+/// Formats a diff as lines, each prefixed with its sign.
 #[must_use]
 pub fn signed(difference: &[Line]) -> Vec<String> {
     let lines = difference.iter().flat_map(|line| {
@@ -81,10 +82,10 @@ impl TestReport {
         self.results.push(result);
     }
 
-    /// Writes it for people.
+    /// Writes the text output.
     ///
     /// # Errors
-    /// When the output cannot be written.
+    /// Fails if the output cannot be written.
     pub fn text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
             let (source, name) = (&result.source, on_one_line(&result.name));
@@ -96,7 +97,7 @@ impl TestReport {
             writeln!(out)?;
         }
         for source in &self.skipped {
-            let text = format!("{source}: about backups and not about policies, left aside");
+            let text = format!("{source}: skipped: tests backups, not policies");
             writeln!(out, "{}", Paint::warning(&text))?;
         }
         for failure in &self.failures {
@@ -112,12 +113,12 @@ impl TestReport {
         writeln!(out, "{}", self.counts())
     }
 
-    /// Writes it as Markdown, for the summary of a job.
+    /// Writes the report as Markdown, for a CI job summary.
     ///
     /// # Errors
-    /// When the output cannot be written.
+    /// Fails if the output cannot be written.
     pub fn markdown(&self, out: &mut dyn Write) -> io::Result<()> {
-        writeln!(out, "### Tests of chaos policies\n\n{}\n", self.counts())?;
+        writeln!(out, "### Chaos policy tests\n\n{}\n", self.counts())?;
         for failure in &self.failures {
             writeln!(out, "- {}", inert(&failure.to_string()))?;
         }
@@ -137,7 +138,7 @@ impl TestReport {
         writeln!(out, "\n</details>")
     }
 
-    /// How many there are of each kind, on one line.
+    /// Returns the one-line summary with the count of each outcome.
     #[must_use]
     pub fn counts(&self) -> String {
         let Summary {
@@ -157,7 +158,7 @@ impl TestReport {
     }
 }
 
-/// How much tests break of the policies under test, on one line.
+/// Returns the one-line summary of coverage.
 #[must_use]
 pub fn covered(coverage: &Covered) -> String {
     let Covered {
@@ -167,7 +168,7 @@ pub fn covered(coverage: &Covered) -> String {
         ..
     } = coverage;
     let short = coverage.short_of();
-    let short = short.map(|wanted| format!(", under the {wanted} % that are asked for"));
+    let short = short.map(|wanted| format!(", below the required {wanted}%"));
     let short = short.unwrap_or_default();
-    format!("coverage: tests break {violated} of {all} limits and rules ({percent} %){short}")
+    format!("coverage: tests violate {violated} of {all} limits and rules ({percent}%){short}")
 }

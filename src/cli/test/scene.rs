@@ -1,5 +1,5 @@
-//! What tests are judged with: a cluster and policies. Tests that add nothing share those of the tests
-//! around them, so that each is made once.
+//! Test fixtures: a cluster and policies. A test that adds nothing shares the fixture of its
+//! parent, so each is built only once.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -14,10 +14,10 @@ use crate::inventory::{Cluster, Inventory};
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 
-/// Manifests, or why there are none.
+/// Manifests, or the failures that prevented reading them.
 pub type Given = Result<Rc<Reading>, Vec<Failure>>;
 
-/// A cluster and policies.
+/// The cluster and policies that a test is judged with.
 #[derive(Clone, Default)]
 pub struct Scene {
     /// The cluster.
@@ -26,23 +26,23 @@ pub struct Scene {
     pub rules: Rc<Rules>,
 }
 
-/// A cluster.
+/// Cluster state, with a lazily built inventory.
 #[derive(Default)]
 pub struct World {
     cluster: Cluster,
     inventory: OnceCell<Inventory>,
 }
 
-/// Policies and exemptions.
+/// Policies and Exemptions, compiled lazily.
 #[derive(Default)]
 pub struct Rules {
-    /// Each with its place.
+    /// Manifests of the policies and Exemptions.
     pub written: Vec<Manifest>,
     set: OnceCell<Result<PolicySet, Vec<Failure>>>,
 }
 
 impl Scene {
-    /// The same cluster, for tests that name policies of their own.
+    /// Returns a fixture with this cluster and no policies, for tests that specify their own.
     #[must_use]
     pub fn without_rules(&self) -> Self {
         Self {
@@ -51,7 +51,8 @@ impl Scene {
         }
     }
 
-    /// The same with more in the world, in place of what has the same names.
+    /// Returns a fixture with these objects added to the cluster, replacing those with the same
+    /// name.
     #[must_use]
     pub fn with_world(&self, more: &[Rc<Reading>]) -> Self {
         if more.is_empty() {
@@ -63,7 +64,7 @@ impl Scene {
                 cluster.adopt(group, kind, Cluster::default());
             }
             let objects = reading.manifests.iter().map(|it| &it.object);
-            // The policies of a world are not those under test.
+            // Policies in a world are not under test.
             let objects = objects.filter(|it| it.reference().group != GROUP);
             objects.for_each(|object| cluster.put(object.clone()));
         }
@@ -73,7 +74,7 @@ impl Scene {
         }
     }
 
-    /// The same with more policies.
+    /// Returns a fixture with these policies added.
     #[must_use]
     pub fn with_rules(&self, more: &[Rc<Reading>]) -> Self {
         if more.is_empty() {
@@ -98,7 +99,7 @@ impl From<Cluster> for World {
 }
 
 impl World {
-    /// What a decision needs of it.
+    /// Returns the inventory of the cluster.
     #[must_use]
     pub fn inventory(&self) -> &Inventory {
         self.inventory.get_or_init(|| self.cluster.told())
@@ -106,7 +107,7 @@ impl World {
 }
 
 impl Rules {
-    /// The policies and exemptions among manifests.
+    /// Selects the policies and Exemptions among `manifests`.
     #[must_use]
     pub fn of(manifests: &[Manifest]) -> Self {
         Self {
@@ -115,25 +116,25 @@ impl Rules {
         }
     }
 
-    /// All of them, compiled.
+    /// Returns the compiled policies and Exemptions.
     ///
     /// # Errors
-    /// All that is wrong with them.
+    /// Returns every compile error.
     pub fn set(&self) -> Result<&PolicySet, Vec<Failure>> {
         let set = self.set.get_or_init(|| compile(&self.written));
         set.as_ref().map_err(Clone::clone)
     }
 }
 
-/// Reads the files that tests name, each once.
+/// Cache of the files that tests refer to, so that each is read only once.
 pub struct Shelf<'a> {
-    /// How objects are read.
+    /// Reader for manifests.
     pub reader: Reader<'a>,
     read: RefCell<BTreeMap<String, Rc<Reading>>>,
 }
 
 impl<'a> Shelf<'a> {
-    /// A shelf on which nothing stands yet.
+    /// Creates an empty cache.
     #[must_use]
     pub fn new(reader: Reader<'a>) -> Self {
         Self {
@@ -142,10 +143,10 @@ impl<'a> Shelf<'a> {
         }
     }
 
-    /// The manifests of a file or folder.
+    /// Returns the manifests of a file or directory.
     ///
     /// # Errors
-    /// All that cannot be read of it.
+    /// Returns every read failure.
     pub fn file(&self, path: &Path) -> Given {
         let path = path.display().to_string();
         let mut known = self.read.borrow_mut();
@@ -157,10 +158,10 @@ impl<'a> Shelf<'a> {
     }
 }
 
-/// All that was read, if everything was.
+/// Returns the manifests if all of them could be read.
 ///
 /// # Errors
-/// What was not.
+/// Returns every read failure.
 pub fn whole(reading: Rc<Reading>) -> Given {
     if reading.failures.is_empty() {
         Ok(reading)

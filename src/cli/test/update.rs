@@ -1,4 +1,4 @@
-//! What is expected, written anew where it was written.
+//! Rewrites expectations in place, for `--update`.
 
 use std::path::Path;
 
@@ -8,28 +8,29 @@ use super::list::field;
 use crate::cli::inputs::files::{self, MANIFESTS};
 use crate::cli::report::Failure;
 
-/// Lines that take the place of others.
+/// Replacement for a range of lines.
 pub struct Edit {
     place: Place,
     lines: Vec<String>,
 }
 
-/// Whether the tests of a file are a list, and not a page.
+/// Whether a test file is YAML rather than Markdown.
 #[must_use]
 pub fn is_list(path: &Path) -> bool {
     files::ends_with(path, MANIFESTS)
 }
 
-/// How a test would have to expect what is said: in as much detail as before, else as `usual` in its file.
+/// Builds the edit that makes a test expect the actual verdicts. It keeps the test's level of
+/// detail, and uses `full_by_default` if the test lists no reasons.
 ///
 /// # Errors
-/// When what it expects shares its lines with something else.
+/// Fails if the expectation shares a line with other fields.
 pub fn edit(sheet: &Sheet, test: &Test, told: &[Told], usual: bool) -> Result<Edit, Failure> {
     let before = test.expected.iter().find_map(Expected::is_whole);
     let whole = before.unwrap_or(usual);
     let expected = told.iter().enumerate().map(|(index, told)| {
         let old = test.expected.get(index);
-        // Whoever left others open does so on.
+        // Keep the `...` wildcard if the old expectation had it.
         let open = old.is_some_and(|old| old.open && !old.reasons.is_empty());
         Expected {
             open,
@@ -39,7 +40,7 @@ pub fn edit(sheet: &Sheet, test: &Test, told: &[Told], usual: bool) -> Result<Ed
     let place = test.place.clone();
     let lines = if is_list(&sheet.path) {
         if !place.indent.trim_matches([' ', '-']).is_empty() {
-            let message = "`expect` cannot be written anew here, expected a line of its own for it";
+            let message = "cannot rewrite `expect` here, expected it on a line of its own";
             return Err(sheet.failure(place.lines.start, message));
         }
         expected.map(|it| field(&it)).collect()
@@ -51,12 +52,12 @@ pub fn edit(sheet: &Sheet, test: &Test, told: &[Told], usual: bool) -> Result<Ed
     Ok(Edit { place, lines })
 }
 
-/// The text with all edits.
+/// Applies all edits to `text`.
 #[must_use]
 pub fn edited(text: &str, edits: &[Edit]) -> String {
     let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
     let mut edits: Vec<&Edit> = edits.iter().collect();
-    // From the end, so that the places of the others stay.
+    // Apply from the end, so that the line numbers of the other edits stay valid.
     edits.sort_by_key(|edit| std::cmp::Reverse(edit.place.lines.start));
     for Edit { place, lines: new } in edits {
         let end = place.lines.end.saturating_sub(1).min(lines.len());
