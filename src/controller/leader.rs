@@ -1,8 +1,8 @@
-//! One replica leads, so that work that needs doing once is done once.
+//! Leader election on a Lease.
 //!
-//! Leadership is a Lease, replaced only in the version that was read. Whether another's has run out is
-//! judged by when this process saw it change, never by the other's clock. It only saves work: whatever
-//! a leader does is safe when two do it.
+//! Updates carry the `resourceVersion` that was read. Expiry is measured locally, from when this
+//! process last saw the Lease change, so clock skew between replicas does not matter. The election
+//! only avoids duplicate work: every leader task is safe to run on two replicas at once.
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -21,20 +21,20 @@ use crate::k8s::{Clock, Task};
 use crate::telemetry::metrics::{Family, metrics};
 use crate::webhook::listener::Phase;
 
-/// Something that only the leader does: begun on gaining leadership, and dropped on losing it.
+/// A leader-only task. Started on acquiring leadership and cancelled on losing it.
 pub type Duty = Box<dyn Fn() -> Task + Send + Sync>;
 
-/// How long after a duty has failed it is begun again.
+/// Delay before a failed leader task is restarted.
 const AGAIN: Duration = Duration::from_secs(10);
 
-/// How long leadership lasts.
+/// Timing of the leader election.
 #[derive(Debug, Clone, Copy)]
 pub struct Terms {
-    /// How long others wait after a renewal before they take over, in whole seconds.
+    /// Time after the last renewal before another replica may take over, in whole seconds.
     pub lease: Duration,
-    /// How long it leads without having renewed; less than `lease`.
+    /// Renew deadline: the leader steps down after this long without a renewal. Less than `lease`.
     pub renewal: Duration,
-    /// How often it tries.
+    /// Interval between attempts to acquire or renew the Lease.
     pub retry: Duration,
 }
 
@@ -48,21 +48,21 @@ impl Default for Terms {
     }
 }
 
-/// A replica that would lead.
+/// One replica's part in the leader election.
 pub struct Candidate {
     leases: Api<Lease>,
     name: String,
     identity: String,
     terms: Terms,
     now: Clock,
-    /// What the Lease said when it last changed, and when that was seen.
+    /// Last observed spec of the Lease, and when it was seen to change.
     observed: Option<(LeaseSpec, Instant)>,
-    /// When the last renewal that succeeded was begun.
+    /// Start time of the last successful renewal.
     renewed: Instant,
 }
 
 impl Candidate {
-    /// One that would lead by the Lease of this name.
+    /// Creates an elector for the Lease `name` in `namespace`.
     #[must_use]
     pub fn new(
         (client, namespace): (Client, &str),
@@ -81,7 +81,8 @@ impl Candidate {
         }
     }
 
-    /// Leads whenever it can, until the process is to end; then the Lease is given back.
+    /// Runs `tasks` whenever this replica is the leader. Releases the Lease and returns on
+    /// shutdown.
     pub async fn lead(mut self, duties: Vec<Duty>, phase: watch::Receiver<Phase>) {
         let duties: Vec<Arc<Duty>> = duties.into_iter().map(Arc::new).collect();
         let leaving = leaving(phase);
@@ -89,7 +90,7 @@ impl Candidate {
         loop {
             tokio::select! {
                 () = &mut leaving => return,
-                () = self.gain() => tracing::info!(identity = self.identity, "leading"),
+                () = self.gain() => tracing::info!(identity = self.identity, "acquired leader Lease"),
             }
             metrics().set(Family::Leader, &[], 1.0);
             let each = duties.iter().map(|duty| go_on(Arc::clone(duty)));
@@ -102,9 +103,12 @@ impl Candidate {
             metrics().set(Family::Leader, &[], 0.0);
             metrics().follow();
             if let Err(error) = self.release().await {
-                tracing::warn!(error, "the lease was not given back");
+                tracing::warn!(error, "failed to release leader Lease");
             }
-            tracing::info!(identity = self.identity, "no longer leading");
+            tracing::info!(
+                identity = self.identity,
+                "stepped down as holder of the leader Lease"
+            );
             if ending {
                 return;
             }
@@ -116,14 +120,14 @@ impl Candidate {
             match timeout(self.terms.renewal, self.attempt()).await {
                 Ok(Ok(true)) => return,
                 Ok(Ok(false)) => {}
-                Ok(Err(error)) => tracing::debug!(error, "the lease was not taken"),
-                Err(_) => tracing::debug!("the lease was not taken in time"),
+                Ok(Err(error)) => tracing::debug!(error, "failed to acquire leader Lease"),
+                Err(_) => tracing::debug!("timed out acquiring leader Lease"),
             }
             sleep(self.terms.retry).await;
         }
     }
 
-    /// Renews, until somebody else leads or it could not renew for too long.
+    /// Renews the Lease until another replica holds it or the renew deadline passes.
     async fn keep(&mut self) {
         loop {
             let end = self.renewed + self.terms.renewal;
@@ -134,16 +138,16 @@ impl Candidate {
             match timeout_at(end, renewal).await {
                 Ok(Ok(true)) => {}
                 Ok(Ok(false)) => return,
-                Ok(Err(error)) => tracing::warn!(error, "the lease was not renewed"),
+                Ok(Err(error)) => tracing::warn!(error, "failed to renew leader Lease"),
                 Err(_) => {
-                    tracing::warn!("the lease was not renewed in time");
+                    tracing::warn!("timed out renewing leader Lease");
                     return;
                 }
             }
         }
     }
 
-    /// Takes the Lease or renews it; false while it is another's.
+    /// Acquires or renews the Lease. Returns false while another replica holds it.
     async fn attempt(&mut self) -> Result<bool, String> {
         let begun = Instant::now();
         let found = self.leases.get_opt(&self.name).await;
@@ -171,9 +175,9 @@ impl Candidate {
                 self.renewed = begun;
                 Ok(true)
             }
-            // Somebody was faster; the next attempt reads what they wrote.
+            // Another replica wrote first. The next attempt reads its update.
             Err(kube::Error::Api(status)) if status.code == 409 => {
-                Err("it was written meanwhile".to_owned())
+                Err("the Lease was modified concurrently".to_owned())
             }
             Err(error) => Err(error.to_string()),
         }
@@ -190,7 +194,7 @@ impl Candidate {
         seen.is_none_or(|seen| seen.elapsed() < lasts)
     }
 
-    /// The Lease as this replica holds it.
+    /// Builds the Lease with this replica as its holder.
     fn lease(&self, metadata: ObjectMeta, before: &LeaseSpec) -> Lease {
         let now = Some(MicroTime((self.now)()));
         let held = before.holder_identity.as_ref() == Some(&self.identity);
@@ -217,7 +221,7 @@ impl Candidate {
         }
     }
 
-    /// Gives the Lease back, so that nobody has to wait for it to run out.
+    /// Releases the Lease, so that other replicas need not wait for it to expire.
     async fn release(&mut self) -> Result<(), String> {
         let release = async {
             let lease = self.leases.get(&self.name).await?;
@@ -235,29 +239,30 @@ impl Candidate {
             replaced.await.map(drop)
         };
         let released = timeout(self.terms.retry, release).await;
-        let released = released.map_err(|_| "no answer".to_owned())?;
+        let released = released.map_err(|_| "request timed out".to_owned())?;
         released.map_err(|error: kube::Error| error.to_string())
     }
 }
 
-/// Does a duty for as long as this replica leads. One that ends has failed: it is begun again a little later, and the
-/// others go on meanwhile, above all the one that ends faults.
+/// Runs a task for as long as this replica is the leader. A task that exits has failed and is
+/// restarted after a delay. The other tasks keep running meanwhile, most importantly the one that
+/// ends faults.
 async fn go_on(duty: Arc<Duty>) {
     loop {
         let done = AssertUnwindSafe(async { duty().await }).catch_unwind();
         let failed = done.await.is_err();
-        tracing::error!(failed, "a duty has ended that has to go on");
+        tracing::error!(failed, "leader task exited unexpectedly, restarting");
         sleep(AGAIN).await;
     }
 }
 
-/// Waits until the process is to end.
+/// Waits until the process starts to shut down.
 async fn leaving(mut phase: watch::Receiver<Phase>) {
-    // So it is when nobody is left to say so.
+    // A dropped sender also means shutdown.
     let _ = phase.wait_for(|phase| *phase > Phase::Serving).await;
 }
 
-/// A name for this process that no other has.
+/// Returns a holder identity that is unique to this process.
 #[must_use]
 pub fn identity(host: &str, now: &Clock) -> Arc<str> {
     let (process, instant) = (std::process::id(), now().as_nanosecond());

@@ -1,8 +1,8 @@
-//! Keeps the ledgers in order: what has been seen is confirmed, what nobody has seen expires, what is over
-//! is released when its victims are back.
+//! Ledger controller. Confirms reservations whose object has been observed, expires those whose
+//! object never appeared, and releases finished ones once their victims have recovered.
 //!
-//! Two may do it at once, because every write replaces what was read. Where there is nothing to do, nothing
-//! is written.
+//! Safe to run on two replicas at once, because every write uses optimistic concurrency. Unchanged
+//! ledgers are not written.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -17,24 +17,25 @@ use crate::ledger::{Reservation, settle};
 use crate::telemetry::metrics::gauges::reservations;
 use crate::telemetry::metrics::{Family, metrics};
 
-/// How often the ledgers are looked at.
+/// Interval between reconcile passes.
 const EVERY: Duration = Duration::from_secs(5);
 
-/// How long one look may take: an answer that never comes must not keep what is reserved for ever.
+/// Timeout of one pass. A request that hangs must not keep reservations in place forever.
 const LONGEST: Duration = Duration::from_secs(30);
 
-/// Since when a reservation is known here. Neither uid nor time alone tells two tries of one request apart.
+/// Time at which this replica first saw each reservation, keyed by ledger, UID and `since`. Neither
+/// the UID nor the time alone distinguishes two attempts of one request.
 type Known = HashMap<(String, String, String), Instant>;
 
-/// Keeps the ledgers in order until it is cancelled.
+/// Reconciles the ledgers until cancelled.
 pub async fn keep(store: Arc<dyn Store>, outlook: Arc<dyn Outlook>) {
     let mut known = Known::new();
     loop {
         let looked = pass(store.as_ref(), outlook.as_ref(), &mut known);
         match timeout(LONGEST, looked).await {
             Ok(Ok(())) => {}
-            Ok(Err(refused)) => tracing::warn!(%refused, "the ledgers could not be read"),
-            Err(_) => tracing::warn!("the ledgers were not put in order within {LONGEST:?}"),
+            Ok(Err(refused)) => tracing::warn!(%refused, "failed to list ledgers"),
+            Err(_) => tracing::warn!("ledger reconcile timed out after {LONGEST:?}"),
         }
         tokio::time::sleep(EVERY).await;
     }
@@ -74,7 +75,7 @@ fn key(name: &str, it: &Reservation) -> (String, String, String) {
     (name.to_owned(), it.uid.clone(), it.since.clone())
 }
 
-/// Writes a ledger, or removes an empty one. A conflict means that it is looked at again next time.
+/// Writes a ledger, or deletes it if it is empty. A conflict is left to the next pass.
 async fn put(store: &dyn Store, name: &str, page: &Page) {
     let put = if page.ledger.reservations.is_empty() {
         store.remove(name, page).await
@@ -84,7 +85,7 @@ async fn put(store: &dyn Store, name: &str, page: &Page) {
     match put {
         Ok(()) | Err(Refused::Conflict) => {}
         Err(Refused::Failed(why)) => {
-            tracing::warn!(ledger = name, why, "a ledger could not be put in order");
+            tracing::warn!(ledger = name, why, "failed to update ledger");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 #![allow(
     clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
+    reason = "controllers do I/O and read the clock"
 )]
 
 pub mod leader;

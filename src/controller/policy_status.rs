@@ -1,6 +1,8 @@
-//! What people see of policies and exemptions: whether each can be used, and what it protects now.
+//! Status controller for BlastRadiusPolicies and Exemptions: whether each is usable, and what it
+//! currently protects.
 //!
-//! Written by the leader, and only where something is new. Two who write at once write the same.
+//! The leader writes a status only when it has changed. Two concurrent writers compute the same
+//! status.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -22,16 +24,17 @@ use crate::policy::spec::condition::Condition;
 use crate::policy::spec::exemption::{Exemption, ExemptionState};
 use crate::policy::spec::{BlastRadiusPolicy, BlastRadiusPolicyStatus};
 
-/// How often policies and exemptions are looked at.
+/// Interval between reconcile passes.
 const EVERY: Duration = Duration::from_secs(15);
 
-/// How long counts may be out of date: pods come and go, and each write is one for every watcher.
+/// Minimum interval between writes that change only the counts. Pods come and go, and every write
+/// is sent to every watcher.
 const COUNTS: Duration = Duration::from_mins(5);
 
-/// The condition that tells of audits.
+/// Type of the condition that reports the last audit.
 const AUDITED: &str = "Audited";
 
-/// The status of policies and exemptions, for whoever leads.
+/// Returns the leader task that maintains the status of policies and exemptions.
 #[must_use]
 pub fn duty((client, outlook): (&Client, &Arc<dyn Outlook>), auditor: &Arc<Auditor>) -> Duty {
     let (client, outlook) = (client.clone(), Arc::clone(outlook));
@@ -42,7 +45,7 @@ pub fn duty((client, outlook): (&Client, &Arc<dyn Outlook>), auditor: &Arc<Audit
     })
 }
 
-/// Keeps the status of policies and exemptions until it is cancelled.
+/// Reconciles the status of policies and exemptions until cancelled.
 async fn keep(client: Client, outlook: Arc<dyn Outlook>, auditor: Arc<Auditor>) {
     let mut keeper = Keeper {
         auditor,
@@ -52,7 +55,7 @@ async fn keep(client: Client, outlook: Arc<dyn Outlook>, auditor: Arc<Auditor>) 
     };
     loop {
         if let Err(error) = keeper.pass(outlook.as_ref()).await {
-            tracing::warn!(%error, "the status of policies could not be kept");
+            tracing::warn!(%error, "failed to reconcile status of BlastRadiusPolicies and Exemptions");
         }
         tokio::time::sleep(EVERY).await;
     }
@@ -62,12 +65,12 @@ struct Keeper {
     auditor: Arc<Auditor>,
     policies: Objects,
     exemptions: Objects,
-    /// When the counts of a policy were last written, by its name.
+    /// Time at which the counts were last written, by policy name.
     counted: HashMap<String, Instant>,
 }
 
-/// The objects of one of our kinds as they are stored. An older build may not be able to read what a newer one has
-/// allowed, and that must not hide the others.
+/// Untyped API for one of firebreak's kinds. An older build may fail to parse an object that a
+/// newer one admitted, and that must not hide the other objects.
 struct Objects(Api<DynamicObject>);
 
 impl Objects {
@@ -82,7 +85,7 @@ impl Objects {
         Ok(found.into_iter().filter_map(read).collect())
     }
 
-    /// Writes what is new in a status. What others write into it stays as it is.
+    /// Merge-patches the status, which preserves the fields that others write.
     async fn write(&self, name: &str, status: &Value) -> Result<(), kube::Error> {
         let (how, patch) = (
             PatchParams::default(),
@@ -149,20 +152,21 @@ impl Keeper {
     }
 }
 
-/// Tells of one whose status could not be written, which keeps no other from having its own.
+/// Logs a failed status write. The pass continues with the other objects.
 fn told(name: &str, written: Result<(), kube::Error>) {
     if let Err(error) = written {
-        tracing::warn!(name, %error, "its status could not be written");
+        tracing::warn!(name, %error, "failed to update status of BlastRadiusPolicy or Exemption");
     }
 }
 
-/// What was to be seen of a policy.
+/// Returns the stored status of a policy.
 fn status(policy: &Object) -> BlastRadiusPolicyStatus {
     let status = policy.value().get("status").cloned();
     serde_json::from_value(status.unwrap_or_default()).unwrap_or_default()
 }
 
-/// What is to be seen of a policy. Counts stay as they were while the cluster is not known.
+/// Computes the status of a policy. The counts keep their values while the inventory is
+/// unavailable.
 fn policy_status(
     policy: &Object,
     (inventory, told): (&Inventory, Told),
@@ -188,7 +192,7 @@ fn policy_status(
     }
 }
 
-/// The policy alone, or a sentence for each thing that is wrong with it.
+/// Compiles a single policy. The error lists all of its problems.
 fn compiled(policy: &Object) -> Result<PolicySet, String> {
     PolicySet::compile([policy]).map_err(|problems| {
         let problems = problems.iter().map(|it| it.problem.to_string());
@@ -196,7 +200,7 @@ fn compiled(policy: &Object) -> Result<PolicySet, String> {
     })
 }
 
-/// How many workloads and databases these policies protect.
+/// Counts the workloads and the databases that the policies in `set` protect.
 fn protected(set: &PolicySet, inventory: &Inventory) -> (Option<u32>, Option<u32>) {
     let covered = inventory.groups().filter(|(_, group)| {
         let mut policies = set.policies().iter();
@@ -214,13 +218,17 @@ fn ready(
     now: Timestamp,
 ) -> Condition {
     let said = match compiled {
-        Ok(_) => ("Compiled", "chaos objects are held against it"),
+        Ok(_) => (
+            "Compiled",
+            "chaos objects are evaluated against this policy",
+        ),
         Err(problems) => ("PolicyInvalid", problems.as_str()),
     };
     Condition::new("Ready", compiled.is_ok(), said, (generation, now))
 }
 
-/// What the last audit says of it. Who has just begun to lead leaves what the one before has said.
+/// Returns the `Audited` condition. A new leader keeps its predecessor's condition until its own
+/// first audit.
 fn audited(told: Told, before: &[Condition], now: Timestamp) -> Option<Condition> {
     let (reported, reason, message) = match told {
         Told::AsBefore => return before.iter().find(|it| it.type_ == AUDITED).cloned(),

@@ -1,4 +1,4 @@
-//! When it is time to judge again: after policies have changed, once they are left alone, and every so often.
+//! Audit timing: periodically, and after a change to the policies has settled.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
@@ -9,24 +9,24 @@ use tokio::time::Instant;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
-/// How long policies have to be left alone: whoever applies a folder of them applies them one by one.
+/// Quiet period after a policy change. A directory of policies is applied one object at a time.
 const SETTLE: Duration = Duration::from_secs(5);
-/// When it is tried again where it failed.
+/// Delay before a failed audit is retried.
 const AGAIN: Duration = Duration::from_mins(1);
 
-/// When it is time.
+/// Decides when the next audit is due.
 #[derive(Debug)]
 pub(super) struct Due {
     every: Duration,
-    /// What policies, exemptions and defaults said when they were last seen.
+    /// Hash of the specs of policies, exemptions and defaults at the last check.
     rules: Option<u64>,
-    /// Since when they say something that nothing was judged by.
+    /// Time of the latest spec change that has not been audited yet.
     changed: Option<Instant>,
     next: Instant,
 }
 
 impl Due {
-    /// At once, and then every so often.
+    /// Creates a timer that is due immediately, and then once per `interval`.
     pub(super) fn new(every: Duration) -> Self {
         Self {
             every,
@@ -36,7 +36,7 @@ impl Due {
         }
     }
 
-    /// Whether it is time, by what is there now.
+    /// Whether an audit is due, given the current objects.
     pub(super) fn is_now(&mut self, objects: &[Arc<Object>]) -> bool {
         let rules = Some(rules(objects));
         if self.rules.is_some() && self.rules != rules {
@@ -47,7 +47,7 @@ impl Due {
         settled || Instant::now() >= self.next
     }
 
-    /// It was done, or tried.
+    /// Records an audit attempt and schedules the next one.
     pub(super) fn done(&mut self, well: bool) {
         let after = if well {
             self.every
@@ -59,7 +59,7 @@ impl Due {
     }
 }
 
-/// What policies, exemptions and defaults say. What we write into their status makes no other of them.
+/// Hashes the specs of policies, exemptions and defaults. Status updates do not change the hash.
 fn rules(objects: &[Arc<Object>]) -> u64 {
     let mut hasher = DefaultHasher::new();
     for object in objects.iter().filter(|it| it.reference().group == GROUP) {

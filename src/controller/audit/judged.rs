@@ -1,4 +1,5 @@
-//! What is judged again, and what is said of it: by the judge of the webhook, as if each object were created now.
+//! Selects the objects to audit and judges each with the webhook's judge, as if it were being
+//! created now.
 
 use std::collections::BTreeSet;
 
@@ -17,33 +18,34 @@ use crate::run::spec::native::{NativeSpec, PodDeleteSpec};
 use crate::webhook::run::foreseen;
 use crate::{backup, fault};
 
-/// What is said of the backups of a database, whatever hits it.
+/// Violations that concern the backups of a database, regardless of the fault.
 const OF_BACKUPS: [Reason; 2] = [Reason::BackupStale, Reason::BackupUnknown];
 
-/// By what is judged.
+/// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
 pub struct Court<'a> {
-    /// The cluster.
+    /// Inventory of the cluster.
     pub inventory: &'a Inventory,
-    /// What is permitted.
+    /// Policies and exemptions to evaluate.
     pub policies: &'a PolicySet,
-    /// The account that makes the runs of sanctioned experiments.
+    /// ServiceAccount that creates the runs of sanctioned experiments.
     pub account: &'a str,
-    /// The instant of the judgement.
+    /// Time of the evaluation.
     pub now: Timestamp,
 }
 
-/// What is said of an object that stands there.
+/// Outcome of judging one existing object.
 #[derive(Debug, Clone)]
 pub struct Judged {
     /// The verdict.
     pub verdict: Verdict,
-    /// The policies that had a say in it, by name.
+    /// Names of the policies that applied to the object.
     pub asked: BTreeSet<String>,
 }
 
-/// Those of these objects that are chaos and may still inject, or are suspected of it. What another of them makes, or a run of ours, is
-/// left out: it was judged as that.
+/// Selects the chaos objects that may still inject, and the objects suspected of injecting. Leaves
+/// out those created by another selected object or by an ExperimentRun, because their parent is
+/// judged instead.
 pub fn chaos<T>(
     objects: impl Iterator<Item = T>,
     of: impl Fn(&T) -> &Object,
@@ -60,7 +62,8 @@ pub fn chaos<T>(
     others
 }
 
-/// Whether a run of a sanctioned experiment is open: the database is not as it usually is then.
+/// Whether a sanctioned experiment has an open run, during which its database is not in its usual
+/// state.
 #[must_use]
 pub fn has_open_run(experiment: &Object) -> bool {
     let active = experiment.at(&["status", "active"]);
@@ -69,15 +72,15 @@ pub fn has_open_run(experiment: &Object) -> bool {
         .is_some_and(|it| !it.is_empty())
 }
 
-/// Whether it is a database that can be given backups.
+/// Whether the object is a kind of database to which backup defaults can be added.
 #[must_use]
 pub fn is_database(object: &Object) -> bool {
     backup::kinds().any(|it| object.is(it.group, it.kind))
 }
 
 impl Court<'_> {
-    /// What is said of an object, as if `user` created it. Who has created it is not known of most: without a name
-    /// nobody is refused for who they are.
+    /// Judges an object as if `user` created it. The creator of most objects is unknown, so
+    /// `AccountDenied` violations are dropped if `user` has neither a name nor groups.
     #[must_use]
     pub fn judge(self, object: &Object, user: &User) -> Judged {
         if object.is(GROUP, KIND) {
@@ -106,7 +109,7 @@ impl Court<'_> {
             verdict: Verdict {
                 decision: Verdict::of(&request, violations.clone()).decision,
                 violations,
-                // It is long, and nobody asks for it any more.
+                // The assessment is large and no longer needed.
                 assessment: None,
                 ..verdict
             },
@@ -114,7 +117,7 @@ impl Court<'_> {
         }
     }
 
-    /// What would be said to its runs, whoever is hit.
+    /// Judges the future runs of a sanctioned experiment, whichever members they target.
     fn sanctioned(self, object: &Object) -> Judged {
         let request = Request::create(as_written(object.clone()), User::named(self.account));
         let refused = |field: &str, why: &str| Judged {
@@ -139,8 +142,9 @@ impl Court<'_> {
         }
     }
 
-    /// What policies want of its backups before anything may hit it. That it has none keeps nothing but chaos from
-    /// it, so that nobody is denied for it.
+    /// Checks the backups of a database against what the policies require before chaos may target
+    /// it. Missing backups block only chaos and never the database itself, so violations are at
+    /// most warnings.
     fn database(self, object: &Object) -> Judged {
         let it = object.reference();
         let request = Request::create(as_written(object.clone()), User::default());
@@ -150,7 +154,7 @@ impl Court<'_> {
         let violations = units.flat_map(|(_, unit)| self.of_backups(unit, &request));
         let violations: Vec<Violation> = violations.collect();
         let verdict = if violations.is_empty() {
-            Verdict::passed(&request, "no chaos object")
+            Verdict::passed(&request, "not a chaos object")
         } else {
             Verdict::of(&request, violations)
         };

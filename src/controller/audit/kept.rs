@@ -1,4 +1,5 @@
-//! Reports in the cluster: made, changed and removed, and left alone where they say the same already.
+//! Syncs the reports in the cluster: creates, updates and deletes them, and skips those that are
+//! unchanged.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -14,32 +15,33 @@ use tokio::time::timeout;
 use super::report::{DIALECTS, DIGEST, Dialect, Report, name};
 use crate::run::pin::MANAGED_BY;
 
-/// How long an answer is waited for.
+/// Timeout of one API request.
 const WAIT: Duration = Duration::from_secs(10);
 
-/// The reports that are to be there.
+/// Desired state of the reports.
 #[derive(Debug, Default)]
 pub(super) struct Wanted {
-    /// Those that are known.
+    /// Reports that this audit produced.
     pub(super) reports: Vec<Report>,
-    /// Names of others that stay as they are.
+    /// Names of other reports to leave untouched.
     pub(super) stay: BTreeSet<String>,
-    /// Whether part of what there is was out of sight, so that none goes.
+    /// Whether some objects could not be listed. If so, no report is deleted.
     pub(super) partial: bool,
 }
 
-/// The reports of one kind.
+/// API client for one kind of report.
 struct Shelf<'a> {
     client: &'a Client,
     resource: ApiResource,
     dialect: &'static Dialect,
 }
 
-/// Has the reports there that are wanted, in the first API of reports that there is, and none in any other. Which
-/// that is; none where there is none.
+/// Writes the desired reports to the first installed report API, and deletes firebreak's reports
+/// from any other. Returns the API used, or `None` if none is installed.
 ///
 /// # Errors
-/// When the API server does not answer or refuses; what it said, which names a right that is missing.
+/// Fails if a request times out or is rejected. The API server's message names any missing RBAC
+/// permission.
 pub(super) async fn keep(
     client: &Client,
     wanted: &Wanted,
@@ -81,7 +83,8 @@ impl<'a> Shelf<'a> {
         }
     }
 
-    /// What there is of ours, by name; nothing where the kind is not defined. What the reports say is not read.
+    /// Lists the metadata of firebreak's reports, by name. Returns `None` if the CRD is not
+    /// installed.
     async fn list(&self) -> Result<Option<BTreeMap<String, ObjectMeta>>, String> {
         let ours = format!("{}={}", MANAGED_BY.0, MANAGED_BY.1);
         let ours = ListParams::default().labels(&ours).match_any();
@@ -90,7 +93,7 @@ impl<'a> Shelf<'a> {
             Ok(Ok(found)) => found.items.into_iter().map(|it| it.metadata),
             Ok(Err(Error::Api(status))) if status.code == 404 => return Ok(None),
             Ok(Err(error)) => return Err(told(&error)),
-            Err(_) => return Err(format!("no answer within {WAIT:?}")),
+            Err(_) => return Err(format!("no response within {WAIT:?}")),
         };
         let named = found.map(|it| (it.name.clone().unwrap_or_default(), it));
         Ok(Some(named.collect()))
@@ -120,7 +123,7 @@ impl<'a> Shelf<'a> {
         Ok(())
     }
 
-    /// Makes a report, or puts it in the place of the one that was read.
+    /// Creates a report, or replaces `before` with a `resourceVersion` precondition.
     async fn write(&self, mut object: Value, before: Option<ObjectMeta>) -> Result<(), String> {
         let how = PostParams::default();
         let version = before.and_then(|it| it.resource_version);
@@ -149,24 +152,28 @@ impl<'a> Shelf<'a> {
     }
 }
 
-/// Waits for a write. What somebody else has changed or removed meanwhile is looked at again the next time, and what
-/// is refused for what it says keeps no other from being written.
+/// Awaits a write. A concurrent update or deletion is left to the next audit, and a report that is
+/// rejected as invalid does not block the others.
 async fn done<T>(name: &str, write: impl Future<Output = kube::Result<T>>) -> Result<(), String> {
     match timeout(WAIT, write).await {
         Ok(Ok(_)) => Ok(()),
         Ok(Err(Error::Api(status))) if [404, 409].contains(&status.code) => Ok(()),
-        // Nothing is made in a namespace that goes.
+        // Nothing can be created in a terminating namespace.
         Ok(Err(Error::Api(status))) if status.message.contains("being terminated") => Ok(()),
         Ok(Err(Error::Api(status))) if [400, 422].contains(&status.code) => {
-            tracing::warn!(report = name, why = status.message, "a report is refused");
+            tracing::warn!(
+                report = name,
+                why = status.message,
+                "API server rejected audit report"
+            );
             Ok(())
         }
         Ok(Err(error)) => Err(told(&error)),
-        Err(_) => Err(format!("no answer within {WAIT:?}")),
+        Err(_) => Err(format!("no response within {WAIT:?}")),
     }
 }
 
-/// What went wrong. Where a right is missing the API server names it.
+/// Returns the message of an error. The API server's message names any missing RBAC permission.
 fn told(error: &Error) -> String {
     if let Error::Api(status) = error {
         return status.message.clone();

@@ -1,8 +1,8 @@
-//! What stands in the cluster already, judged again in the background: after policies have changed, and every so often.
+//! Background audit. Judges existing objects again after policies change, and periodically.
 //!
-//! The leader alone does it. What is judged and what is said of it (`judged`) comes from the judge of the webhook, and the
-//! command line asks the same. Results (`results`) become reports (`report`), which are written only where they say
-//! something else than before (`kept`).
+//! Only the leader audits. `evaluate` selects the objects and judges them with the webhook's judge;
+//! the CLI uses it too. The `results` are rendered as a `report` per object, and `sync` writes the
+//! reports that have changed.
 
 mod due;
 mod judged;
@@ -34,12 +34,12 @@ use due::Due;
 use kept::Wanted;
 use status::Last;
 
-/// How often it is looked whether it is time.
+/// Interval at which the loop checks whether an audit is due.
 const LOOK: Duration = Duration::from_secs(2);
-/// When it is tried again to remove reports that are no longer kept.
+/// Delay before retrying to delete reports when audits are disabled.
 const AGAIN: Duration = Duration::from_mins(1);
 
-/// Judges again what stands in the cluster, and keeps reports on it.
+/// Audits existing objects and maintains their reports.
 pub struct Auditor {
     client: Client,
     outlook: Arc<dyn Outlook>,
@@ -50,11 +50,11 @@ pub struct Auditor {
     last: Last,
 }
 
-/// An object that is judged, and what is said of it already.
+/// An object to audit, with the results that are already known for it.
 type Subject = (Arc<Object>, Vec<PolicyResult>);
 
 impl Auditor {
-    /// One for this cluster, by these settings.
+    /// Creates an auditor from the server configuration.
     #[must_use]
     pub fn new(
         config: &Config,
@@ -73,13 +73,13 @@ impl Auditor {
         }
     }
 
-    /// What the status of the policy of this name says of audits.
+    /// Returns the audit state to report in the status of `policy`.
     #[must_use]
     pub fn told(&self, policy: &str) -> Told {
         self.last.told(policy)
     }
 
-    /// All of it, for whoever leads.
+    /// Returns the leader task that runs the audits.
     #[must_use]
     pub fn duty(self: &Arc<Self>) -> Duty {
         let auditor = Arc::clone(self);
@@ -89,7 +89,7 @@ impl Auditor {
         })
     }
 
-    /// Judges and reports until it is cancelled.
+    /// Audits and writes reports until cancelled.
     pub async fn keep(&self) {
         if self.every.is_zero() {
             self.end().await;
@@ -98,7 +98,7 @@ impl Auditor {
         let (mut due, mut said) = (Due::new(self.every), None);
         loop {
             let view = self.outlook.view((self.now)());
-            // What was reported stays while the cluster is out of sight.
+            // Existing reports are left alone while the inventory is unavailable.
             let seen = view.inventory.unavailable().is_none();
             if seen && due.is_now(&self.outlook.whole()) {
                 let written = self.round(view).await;
@@ -108,9 +108,9 @@ impl Auditor {
                     Ok(false) => Some(status::nowhere()),
                     Err(why) => Some(why),
                 };
-                // The same every few minutes would tell nobody anything.
+                // Log a problem only when it changes, not on every audit.
                 if let Some(problem) = problem.as_ref().filter(|_| problem != said) {
-                    tracing::warn!(problem, "audits are not reported");
+                    tracing::warn!(problem, "failed to write audit reports");
                 }
                 said = problem;
             }
@@ -118,16 +118,16 @@ impl Auditor {
         }
     }
 
-    /// Removes what was reported while audits were on: nobody would keep it true.
+    /// Deletes the reports left from when audits were enabled, since nothing keeps them current.
     async fn end(&self) {
         self.last.set_off();
         while let Err(why) = kept::keep(&self.client, &Wanted::default(), (self.now)()).await {
-            tracing::debug!(why, "reports of audits could not be removed");
+            tracing::debug!(why, "failed to delete audit reports");
             sleep(AGAIN).await;
         }
     }
 
-    /// Judges everything once, and reports it where there is an API for that. Whether there is.
+    /// Runs one audit and writes its reports. Returns whether a report API is installed.
     async fn round(&self, view: View) -> Result<bool, String> {
         let (begun, now) = (Instant::now(), (self.now)());
         let mut wanted = Wanted::default();
@@ -145,11 +145,17 @@ impl Auditor {
         self.last.set(counts, written.clone());
         let took = begun.elapsed().as_secs_f64();
         let reports = wanted.reports.len();
-        tracing::info!(objects = count, reports, left_out, took, "audited");
+        tracing::info!(
+            objects = count,
+            reports,
+            left_out,
+            took,
+            "finished audit of existing objects"
+        );
         written.map(|it| it.is_some())
     }
 
-    /// Everything that is judged.
+    /// Collects the objects to audit.
     async fn subjects(&self, view: &View, wanted: &mut Wanted) -> Result<Vec<Subject>, String> {
         let (whole, inventory) = (self.outlook.whole(), Arc::clone(&view.inventory));
         let looking = tokio::task::spawn_blocking(move || {
@@ -167,7 +173,7 @@ impl Auditor {
                 subjects.extend(rest.into_iter().map(|it| (Arc::new(it), Vec::new())));
             }
             Err(why) => {
-                tracing::warn!(why, "sanctioned experiments are not audited");
+                tracing::warn!(why, "failed to list SanctionedExperiments for the audit");
                 wanted.partial = true;
             }
         }
@@ -186,7 +192,8 @@ impl Auditor {
         Ok(subjects)
     }
 
-    /// What is said of an object; nothing of one that has no uid, since nothing could go with it.
+    /// Builds the report for an object. Returns `None` if the object has no UID and so cannot own a
+    /// report.
     async fn report(
         &self,
         view: &View,
@@ -209,7 +216,7 @@ impl Auditor {
         });
         said.extend(judging.await.map_err(|error| error.to_string())?);
         said.sort();
-        // Requests wait for the same processors: it takes half of one at most.
+        // Admission requests compete for the same CPUs, so use at most half of one.
         sleep(begun.elapsed()).await;
         Ok(Some(Report {
             subject,

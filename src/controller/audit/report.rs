@@ -1,8 +1,8 @@
-//! Results as reports of the cluster: one for each object that they are about, in the words of whichever API of
-//! reports there is.
+//! Renders audit results as one report per object, in the schema of the installed report API.
 //!
-//! Reports are many, and each is a write for every watcher. So they are bounded, and what tells whether one has to be
-//! written again is a digest without times and figures.
+//! There are many reports, and every write is sent to every watcher. So their number and size are
+//! bounded, and a report is rewritten only when its digest changes. The digest ignores timestamps
+//! and numbers.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
@@ -13,33 +13,33 @@ use super::results::{PolicyResult, Word};
 use crate::object::ObjectRef;
 use crate::run::pin::MANAGED_BY;
 
-/// How many reports there are at most.
+/// Maximum number of reports.
 pub const MOST: usize = 500;
-/// How many results a report has at most, beside the one that says how many are left out.
+/// Maximum number of results in a report, not counting the one that reports how many were omitted.
 pub const RESULTS: usize = 50;
-/// The longest message, in bytes.
+/// Maximum length of a message, in bytes.
 const LONGEST: usize = 1_000;
-/// What stands at the end of one that is longer.
+/// Suffix of a truncated message.
 const CUT: &str = "... (cut)";
-/// The annotation with the digest of what is said.
+/// Annotation that holds the digest of the results.
 pub(super) const DIGEST: &str = "firebreak.dev/digest";
-/// Who says it.
+/// Value of the `source` field.
 const SOURCE: &str = "firebreak";
 
-/// An API of reports.
+/// A supported API for policy reports.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Dialect {
     /// API group.
     pub group: &'static str,
     /// API version.
     pub version: &'static str,
-    /// Kind and plural of reports on what is in a namespace, and of those on what is in none.
+    /// Kind and plural of the namespaced report, then of the cluster-scoped one.
     pub kinds: [(&'static str, &'static str); 2],
-    /// Whether a report as a whole says who made it.
+    /// Whether reports have a top-level `source` field.
     has_source: bool,
 }
 
-/// Every API of reports that is known. The first that is there is used.
+/// Supported report APIs. The first that is installed is used.
 pub const DIALECTS: [Dialect; 2] = [
     Dialect {
         group: "openreports.io",
@@ -65,7 +65,7 @@ impl Dialect {
         format!("{}/{}", self.group, self.version)
     }
 
-    /// Kind and plural of the reports on an object.
+    /// Returns the kind and plural of the report for `subject`.
     #[must_use]
     pub fn kind_of(&self, subject: &ObjectRef) -> (&'static str, &'static str) {
         let [here, beside] = self.kinds;
@@ -77,18 +77,18 @@ impl Dialect {
     }
 }
 
-/// Everything that is said of one object.
+/// All audit results for one object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Report {
-    /// The object.
+    /// The audited object.
     pub subject: ObjectRef,
-    /// Its uid: the report goes with it.
+    /// UID of the object, which owns the report.
     pub uid: String,
-    /// What is said, the worst first.
+    /// Results, worst first.
     pub results: Vec<PolicyResult>,
 }
 
-/// The reports that are kept, the worst first, and how many are left out.
+/// Returns at most [`MAX_REPORTS`] non-empty reports, worst first, and the number omitted.
 #[must_use]
 pub fn bounded(mut reports: Vec<Report>) -> (Vec<Report>, usize) {
     reports.retain(|it| !it.results.is_empty());
@@ -99,15 +99,15 @@ pub fn bounded(mut reports: Vec<Report>) -> (Vec<Report>, usize) {
     (reports, left)
 }
 
-/// The name of the report on the object with this uid.
+/// Returns the name of the report for the object with this UID.
 #[must_use]
 pub fn name(uid: &str) -> String {
     format!("firebreak-{uid}")
 }
 
 impl Report {
-    /// What it says, without times and figures: ages and counts change with every look, and nobody wants a write for
-    /// that.
+    /// Hashes the results, ignoring timestamps and numbers. Ages and counts change with every audit
+    /// and are not worth a write.
     pub(super) fn digest(&self) -> String {
         let mut hasher = DefaultHasher::new();
         self.subject.hash(&mut hasher);
@@ -118,7 +118,7 @@ impl Report {
         format!("{:016x}", hasher.finish())
     }
 
-    /// The report as an object of this API.
+    /// Renders the report as an object of the given API.
     #[must_use]
     pub fn object(&self, dialect: &Dialect, now: Timestamp) -> Value {
         let it = &self.subject;
@@ -149,7 +149,7 @@ impl Report {
         object
     }
 
-    /// How many results there are of each kind, those that are left out included.
+    /// Counts the results of each kind, including omitted ones.
     fn summary(&self) -> Value {
         let mut summary = json!({});
         for word in Word::ALL {
@@ -166,7 +166,7 @@ impl Report {
             policy: SOURCE.to_owned(),
             limit: String::new(),
             reason: "LeftOut".to_owned(),
-            message: format!("{left} more results are left out"),
+            message: format!("{left} more results omitted"),
             lifted_by: None,
         });
         let all = self.results.iter().take(RESULTS).chain(&rest);
@@ -199,7 +199,7 @@ fn written(it: &PolicyResult, now: Timestamp) -> Value {
     result
 }
 
-/// How much it matters, in the words that every version of both APIs accepts.
+/// Returns the severity, using only values that every version of both APIs accepts.
 fn severity(word: Word) -> Option<&'static str> {
     match word {
         Word::Fail => Some("high"),
@@ -217,7 +217,7 @@ fn cut(message: &str) -> String {
     format!("{kept}{CUT}")
 }
 
-/// A text in which every word that begins with a digit is the same one.
+/// Replaces every token that starts with a digit with `0`.
 fn without_figures(text: &str) -> String {
     let words = text.split_inclusive(|c: char| !c.is_ascii_alphanumeric());
     let plain = words.map(|word| match word.chars().next() {
@@ -282,7 +282,7 @@ mod tests {
         let object = report.object(&DIALECTS[0], Timestamp::UNIX_EPOCH);
         let written = object["results"].as_array().unwrap();
         assert_eq!(written.len(), RESULTS + 1);
-        assert_eq!(written[RESULTS]["message"], "7 more results are left out");
+        assert_eq!(written[RESULTS]["message"], "7 more results omitted");
         assert_eq!(object["summary"]["fail"], RESULTS + 7);
         let message = written[0]["message"].as_str().unwrap();
         assert!(

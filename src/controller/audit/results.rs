@@ -1,4 +1,4 @@
-//! What an audit says of one object: a result for each limit that is not kept, and one for each policy that is.
+//! Audit results for one object: one per violated limit, and one per satisfied policy.
 
 use std::collections::BTreeSet;
 
@@ -6,54 +6,54 @@ use super::judged::Judged;
 use crate::policy::{Enforcement, Reason, Violation};
 use crate::webhook::backup::Backed;
 
-/// Under which name it is said whether a database has backups.
+/// Policy name under which the backup coverage of a database is reported.
 const BACKUPS: &str = "backups";
-/// Who says what no policy has to.
+/// Policy name for violations that belong to no policy.
 const OURSELVES: &str = "firebreak";
-/// What could not be judged, as against what was and is not kept.
+/// Reasons which mean that the evaluation failed, as opposed to finding a violation.
 const UNTOLD: [Reason; 3] = [
     Reason::InventoryUnavailable,
     Reason::PolicyInvalid,
     Reason::RuleFailed,
 ];
 
-/// How a policy's word on an object ends, the worst first.
+/// Outcome of evaluating a policy for an object, ordered worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Word {
-    /// It would be denied.
+    /// The object would be denied.
     Fail,
-    /// It could not be judged.
+    /// The object could not be judged.
     Error,
-    /// Somebody should look.
+    /// The object would be admitted, but needs attention.
     Warn,
-    /// An exemption lifts what is not kept.
+    /// An exemption covers the violation.
     Skip,
-    /// It is kept.
+    /// The policy is satisfied.
     Pass,
 }
 
-/// What one policy says of one object.
+/// Result of one policy for one object.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PolicyResult {
-    /// How it ends.
+    /// Outcome of the evaluation.
     pub word: Word,
-    /// The policy.
+    /// Name of the policy.
     pub policy: String,
-    /// The limit or rule in it; empty where all of them are kept.
+    /// The violated limit or rule. Empty if all are satisfied.
     pub limit: String,
-    /// Why, the word for machines; empty where it is kept.
+    /// Machine-readable reason. Empty for a pass.
     pub reason: String,
-    /// The same, a sentence.
+    /// Human-readable message.
     pub message: String,
-    /// The exemption that lifts it, if one does.
+    /// The exemption that covers the violation, if any.
     pub lifted_by: Option<String>,
 }
 
 impl Word {
-    /// Each of them, the worst first.
+    /// All outcomes, worst first.
     pub const ALL: [Self; 5] = [Self::Fail, Self::Error, Self::Warn, Self::Skip, Self::Pass];
 
-    /// The word itself, as reports spell it.
+    /// Returns the value used in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -66,7 +66,7 @@ impl Word {
     }
 }
 
-/// What is said of an object, the worst first. Nothing is, where no policy has a say in it.
+/// Converts a verdict to results, worst first. Empty if no policy applies to the object.
 #[must_use]
 pub fn results(judged: &Judged) -> Vec<PolicyResult> {
     let violations = &judged.verdict.violations;
@@ -80,7 +80,7 @@ pub fn results(judged: &Judged) -> Vec<PolicyResult> {
         policy: policy.clone(),
         limit: String::new(),
         reason: String::new(),
-        message: "it keeps every limit and rule".to_owned(),
+        message: "all limits and rules are satisfied".to_owned(),
         lifted_by: None,
     });
     let mut all: Vec<PolicyResult> = violations.iter().map(result).chain(kept).collect();
@@ -89,16 +89,20 @@ pub fn results(judged: &Judged) -> Vec<PolicyResult> {
     all
 }
 
-/// What is said of a database: why it has no backups, where it has none.
+/// Returns the result that reports whether a database has backups, and why not.
 #[must_use]
 pub fn of_backups(backed: &Backed) -> PolicyResult {
     let (word, reason, message) = match backed {
-        Backed::Yes => (Word::Pass, "", "backups of it are made".to_owned()),
-        Backed::No(why) => (Word::Warn, "NoBackups", format!("it has no backups: {why}")),
+        Backed::Yes => (Word::Pass, "", "the database has backups".to_owned()),
+        Backed::No(why) => (
+            Word::Warn,
+            "NoBackups",
+            format!("the database has no backups: {why}"),
+        ),
         Backed::Unknown(why) => (
             Word::Error,
             Reason::BackupUnknown.name(),
-            format!("whether it has backups is not known: {why}"),
+            format!("cannot determine whether the database has backups: {why}"),
         ),
     };
     PolicyResult {
@@ -140,7 +144,7 @@ mod tests {
 
     #[test]
     fn a_database_has_passed_only_where_it_is_known_to_have_backups() {
-        let why = || "of this".to_owned();
+        let why = || "test reason".to_owned();
         let each = [Backed::Yes, Backed::No(why()), Backed::Unknown(why())];
         let words = each.map(|backed| of_backups(&backed).word);
         assert_eq!(words, [Word::Pass, Word::Warn, Word::Error]);

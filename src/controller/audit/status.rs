@@ -1,4 +1,4 @@
-//! What an audit tells beside its reports: numbers for Prometheus, and a condition in the status of each policy.
+//! Audit outputs other than reports: Prometheus metrics and the `Audited` condition of each policy.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -9,21 +9,21 @@ use super::report::{DIALECTS, Dialect, Report};
 use super::results::Word;
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
-/// How many results of each kind there are, by policy.
+/// Number of results of each kind, by policy.
 pub(super) type Counts = BTreeMap<String, BTreeMap<Word, u32>>;
 
-/// What the status of a policy says of audits.
+/// Update to the `Audited` condition of a policy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Told {
-    /// What it said before.
+    /// No audit has finished yet: keep the existing condition.
     AsBefore,
-    /// Nothing.
+    /// Audits are disabled: remove the condition.
     Nothing,
-    /// Whether reports are written, the word for machines, and a sentence.
+    /// Set the condition: whether reports were written, the reason and the message.
     Audited(bool, &'static str, String),
 }
 
-/// What the last audit has found.
+/// Outcome of the last audit.
 #[derive(Debug, Default)]
 pub(super) struct Last(Mutex<State>);
 
@@ -32,23 +32,23 @@ enum State {
     #[default]
     NotYet,
     Off,
-    /// What there is, and in which API the reports are; or why they are not written.
+    /// Result counts, and the report API that was used or the error from writing the reports.
     Found(Counts, Result<Option<&'static Dialect>, String>),
 }
 
 impl Last {
-    /// Tells that nothing is audited.
+    /// Records that audits are disabled.
     pub(super) fn set_off(&self) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = State::Off;
     }
 
-    /// Tells what was found, and what has become of the reports.
+    /// Records the result counts and the outcome of writing the reports.
     pub(super) fn set(&self, found: Counts, written: Result<Option<&'static Dialect>, String>) {
         let state = State::Found(found, written);
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = state;
     }
 
-    /// What the status of the policy of this name says.
+    /// Returns the audit state to report in the status of `policy`.
     pub(super) fn told(&self, policy: &str) -> Told {
         let state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (counts, written) = match &*state {
@@ -65,14 +65,14 @@ impl Last {
             }
             Ok(None) => Told::Audited(false, "NoReports", format!("{found}; {}", nowhere())),
             Err(why) => {
-                let message = format!("{found}; reports are not written: {why}");
+                let message = format!("{found}; failed to write reports: {why}");
                 Told::Audited(false, "NotWritten", message)
             }
         }
     }
 }
 
-/// Why there are no reports, where none of their kinds is defined.
+/// Returns the message for a cluster in which no report CRD is installed.
 pub(super) fn nowhere() -> String {
     let known = DIALECTS.iter().map(Dialect::api_version);
     let known: Vec<String> = known.collect();
@@ -85,12 +85,12 @@ fn found(counts: Option<&BTreeMap<Word, u32>>) -> String {
         .map(|(word, count)| format!("{count} {}", word.name()))
         .collect();
     match counts.as_slice() {
-        [] => "nothing that may inject is in its reach".to_owned(),
+        [] => "no object that may inject faults is in scope".to_owned(),
         [..] => counts.join(", "),
     }
 }
 
-/// How many results of each kind these reports have, by policy.
+/// Counts the results of each kind in `reports`, by policy.
 pub(super) fn counts(reports: &[Report]) -> Counts {
     let mut counts = Counts::new();
     for result in reports.iter().flat_map(|it| &it.results) {
@@ -100,7 +100,7 @@ pub(super) fn counts(reports: &[Report]) -> Counts {
     counts
 }
 
-/// Tells Prometheus.
+/// Publishes the audit metrics.
 pub(super) fn measure(counts: &Counts, left_out: usize, now: Timestamp) {
     let sample = |family, labels: &[&str], number| Sample {
         family,

@@ -1,4 +1,5 @@
-//! Whether a bucket takes and deletes an object: the only question that is ever asked of one.
+//! Checks that an S3 bucket allows writing and deleting an object. firebreak sends no other
+//! requests to a bucket.
 
 use std::time::Duration;
 
@@ -15,17 +16,17 @@ use tokio::time::timeout;
 use crate::backup::spec::S3Spec;
 use crate::tls;
 
-/// How long one request may take.
+/// Timeout of one request.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// For how long a signature is good.
+/// Validity of a presigned URL.
 const SIGNED: Duration = Duration::from_mins(5);
-/// How much of an answer is read, in bytes.
+/// Maximum size of a response body to read, in bytes.
 const READ: usize = 16 << 10;
 
-/// What is written.
+/// Content of the probe object.
 const BODY: &str = "written by firebreak to see whether it can be, and deleted at once\n";
 
-/// What is known by whoever may write to a bucket.
+/// Credentials with write access to a bucket.
 pub struct Keys {
     /// `AWS_ACCESS_KEY_ID`.
     pub id: String,
@@ -33,19 +34,19 @@ pub struct Keys {
     pub secret: String,
 }
 
-/// What went wrong: in a word, and in a sentence.
+/// Error of a failed bucket probe.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Unreachable {
-    /// In a word.
+    /// Machine-readable reason.
     pub reason: &'static str,
-    /// In a sentence, in which nothing of a key is.
+    /// Human-readable message. Never contains any part of the credentials.
     pub message: String,
 }
 
 /// Writes an object to a bucket and deletes it.
 ///
 /// # Errors
-/// What was in the way of that.
+/// Fails if the spec is invalid, or if a request gets no response or is rejected.
 pub async fn probe(spec: &S3Spec, keys: Keys, name: &str) -> Result<(), Unreachable> {
     let invalid = |message: String| unreachable("Invalid", message);
     let region = spec.region.as_deref().unwrap_or("us-east-1");
@@ -70,7 +71,7 @@ pub async fn probe(spec: &S3Spec, keys: Keys, name: &str) -> Result<(), Unreacha
     send(&client, Method::DELETE, delete.as_str(), "DeleteRefused").await
 }
 
-/// Where it is written: below the prefix of backups, in a place that no database has.
+/// Returns the key of the probe object: under the backup prefix, at a path that no database uses.
 fn object(spec: &S3Spec, name: &str) -> String {
     let prefix = spec.prefix.as_deref().unwrap_or("{namespace}/{name}");
     let place = prefix
@@ -113,7 +114,7 @@ async fn send(
         let body = body.map(Collected::to_bytes).unwrap_or_default();
         Ok::<_, String>((status, body))
     };
-    let late = |_| Err(format!("no answer in {} s", PATIENCE.as_secs()));
+    let late = |_| Err(format!("no response within {}s", PATIENCE.as_secs()));
     match timeout(PATIENCE, answered).await.unwrap_or_else(late) {
         Ok((status, _)) if status.is_success() => Ok(()),
         Ok((status, body)) => Err(unreachable(refused, said(&method, status, &body))),
@@ -121,8 +122,8 @@ async fn send(
     }
 }
 
-/// What a server says of a refusal: its code, of which S3 has one for each. The rest of the answer may quote
-/// the request, signature and all.
+/// Describes a rejected request by its HTTP status and S3 error code. The rest of the response is
+/// dropped because it may quote the request, including the signature.
 fn said(method: &Method, status: StatusCode, body: &[u8]) -> String {
     let text = String::from_utf8_lossy(body);
     let code = text
@@ -137,7 +138,7 @@ fn said(method: &Method, status: StatusCode, body: &[u8]) -> String {
     }
 }
 
-/// An error and what caused it. The request is not in it.
+/// Formats an error with its causes. The result does not include the request.
 fn chain(error: &dyn std::error::Error) -> String {
     let mut told = error.to_string();
     let mut source = error.source();

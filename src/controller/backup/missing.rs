@@ -1,4 +1,5 @@
-//! Databases whose defaults are missing: for good, or until the same are written under another name.
+//! Grace period for databases whose BackupDefaults are missing, either permanently or until they
+//! are recreated under another name.
 
 use std::collections::BTreeMap;
 use std::mem::take;
@@ -9,16 +10,16 @@ use tokio::time::Instant;
 use super::steps::Step;
 use crate::object::ObjectRef;
 
-/// For how long defaults have to be missing before what was made for them goes.
+/// Time for which the defaults must be missing before the objects created from them are deleted.
 const LONG: Duration = Duration::from_hours(1);
 
-/// Databases whose defaults are missing, and since when. Whoever leads anew counts anew.
+/// Databases whose defaults are missing, and since when. A new leader restarts the grace period.
 #[derive(Debug, Default)]
 pub(super) struct Missing(BTreeMap<ObjectRef, Instant>);
 
 impl Missing {
-    /// What is to be done now for want of defaults, of all that is to be done for it, by database. A
-    /// database that is not named has defaults again.
+    /// Returns the steps of those databases in `pending` whose grace period has elapsed. A database
+    /// that is absent from `pending` has defaults again.
     pub(super) fn due(&mut self, all: Vec<(ObjectRef, Vec<Step>)>, now: Instant) -> Vec<Step> {
         let before = take(&mut self.0);
         let mut due = Vec::new();
@@ -51,7 +52,7 @@ mod tests {
         assert_eq!(due(gone(), Duration::ZERO), 0);
         assert_eq!(due(gone(), LONG / 2), 0);
         assert_eq!(due(gone(), LONG), 1);
-        // They are there again, and missing later.
+        // The defaults reappear, then go missing again.
         assert_eq!(due(Vec::new(), LONG), 0);
         assert_eq!(due(gone(), LONG * 2), 0);
         assert_eq!(due(gone(), LONG * 3), 1);

@@ -1,4 +1,4 @@
-//! What is found when the leader looks at a database: what is to be done beside it, and whether it has
+//! Plans the reconcile of one database: the changes to its backup objects, and whether it has
 //! backups.
 
 use std::collections::BTreeSet;
@@ -15,21 +15,22 @@ use crate::object::Object;
 use crate::webhook::backup::coverage::{Backed, backed};
 use crate::webhook::backup::queries::{Asking, Question, Told};
 
-/// What is found of a database.
+/// Reconcile plan for one database.
 #[derive(Debug, Default)]
 pub(super) struct Looked {
     pub(super) steps: Vec<Step>,
-    /// Whether they are for want of defaults, which may only be missing for a moment.
+    /// Whether the steps are due to missing defaults, which may be only temporary.
     pub(super) wants_defaults: bool,
-    /// The defaults that apply to it.
+    /// Name of the BackupDefaults that apply to the database.
     pub(super) defaults: Option<String>,
-    /// Whether it has backups by what they gave it.
+    /// Whether the database has backups from injected defaults.
     pub(super) injected: bool,
-    /// That it has none, or that nobody can tell.
+    /// Set if the database has no backups, or if that cannot be determined.
     pub(super) unprotected: Option<UnprotectedSpec>,
 }
 
-/// Looks at a database, by what was told so far; and what it would have been good to know.
+/// Plans a database from the query results so far. Also returns the queries that still lack a
+/// result.
 pub(super) fn looked(
     (database, operators): (&Object, &[String]),
     beside: &Beside,
@@ -46,14 +47,15 @@ pub(super) fn looked(
     let wanted = match one {
         Some(one) if !is_meant((one, beside), database) => Err(Left {
             why: Why::Update,
-            message: "it was there before its defaults".to_owned(),
+            message: "the database is older than its BackupDefaults".to_owned(),
         }),
         Some(_) | None => companions(database, beside.defaults(), &known),
     };
     let wanted = wanted.map(|it| it.objects);
     let why = wanted.as_ref().err().map(|left| left.why);
     let made = made(database, beside);
-    // What was made may be for those that cannot be used now, and right as soon as they are mended.
+    // The existing objects may belong to BackupDefaults that are currently invalid, and be correct
+    // again once those are fixed.
     let doubtful = beside.has_broken() && !made.is_empty() && why != Some(Why::OptedOut);
     let steps = if doubtful {
         Vec::new()
@@ -74,7 +76,8 @@ pub(super) fn looked(
     (looked, missed)
 }
 
-/// Whether defaults are for a database: those that were there before are reported, and left as they are.
+/// Whether the defaults should be applied to a database. One that predates them is only reported,
+/// unless `onUpdate` is `Inject` or it already has injected defaults.
 fn is_meant((one, beside): (&One, &Beside), database: &Object) -> bool {
     let defaults = beside.written().find(|it| it.reference().name == one.name);
     let later = defaults.and_then(created).zip(created(database));
@@ -87,7 +90,7 @@ fn created(object: &Object) -> Option<Timestamp> {
     created.text().ok().flatten()?.parse().ok()
 }
 
-/// The objects that we made beside a database.
+/// Returns the backup objects that firebreak created for a database.
 fn made(database: &Object, beside: &Beside) -> Vec<Object> {
     let it = database.reference();
     let kinds = COMPANIONS.iter().filter(|(group, _)| *group == it.group);
@@ -95,7 +98,7 @@ fn made(database: &Object, beside: &Beside) -> Vec<Object> {
     all.filter(|object| is_ours(object, database)).collect()
 }
 
-/// Whether an object is one that we made beside this database, as long as that lives.
+/// Whether firebreak created `object` for this instance (UID) of the database.
 fn is_ours(object: &Object, database: &Object) -> bool {
     let named = is_beside(&object.reference().name, &database.reference().name);
     let uid = |it: &Object| it.value().pointer("/metadata/uid").cloned();
@@ -113,7 +116,7 @@ fn lacking(database: &Object, backed: Backed) -> Option<UnprotectedSpec> {
     let reason = match backed {
         Backed::Yes => return None,
         Backed::No(why) => why,
-        Backed::Unknown(why) => format!("whether it has backups is not known: {why}"),
+        Backed::Unknown(why) => format!("cannot determine whether the database has backups: {why}"),
     };
     let it = database.reference();
     Some(UnprotectedSpec {
@@ -136,14 +139,14 @@ mod tests {
         Object::new(value).unwrap()
     }
 
-    /// The namespace is told.
+    /// Query results that contain the namespace `shop`.
     fn shop() -> Told {
         let shop = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
         let question = Question::Namespace("shop".to_owned());
         Told::from([(question, Answer::Objects(vec![object(shop)]))])
     }
 
-    /// What is found of a MariaDB beside which a PhysicalBackup was made.
+    /// Plans a MariaDB for which firebreak has created a PhysicalBackup.
     fn found(annotations: &Value, defaults: &[Value]) -> Looked {
         let api = "k8s.mariadb.com/v1alpha1";
         let database = json!({"apiVersion": api, "kind": "MariaDB", "spec": {"replicas": 3},

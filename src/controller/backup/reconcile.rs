@@ -1,5 +1,6 @@
-//! What the leader does for backups: it keeps the objects that make them beside their databases, and says
-//! in the status of BackupDefaults which databases have them and which have none.
+//! Reconcile loop of the backup controller. Maintains the objects that take backups of each
+//! database, and reports in the status of BackupDefaults which databases have backups and which do
+//! not.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -25,15 +26,15 @@ use crate::telemetry::metrics::{Family, Sample, metrics};
 use crate::webhook::backup::injector::Injector;
 use crate::webhook::backup::queries::{Answer, Told};
 
-/// How often it looks.
+/// Interval between reconcile passes.
 const EVERY: Duration = Duration::from_secs(15);
-/// How long all that is asked in one round may take.
+/// Total time allowed for the queries of one pass.
 const BUDGET: Duration = Duration::from_secs(10);
 
-/// How long a round may take, with all that is done in it: an answer that never comes must not be the end of them.
+/// Timeout of one pass, including its writes. A request that hangs must not stall the loop.
 const LONGEST: Duration = Duration::from_mins(2);
 
-/// Whatever is done for backups, for ever.
+/// Runs the backup controller until cancelled.
 pub async fn keep(client: Client, injector: Arc<Injector>, beside: impl Fn() -> Arc<Beside>) {
     let mut upkeep = Upkeep {
         client,
@@ -45,7 +46,7 @@ pub async fn keep(client: Client, injector: Arc<Injector>, beside: impl Fn() -> 
         if beside.why_unknown().is_none() {
             let round = upkeep.round(&beside);
             if timeout(LONGEST, round).await.is_err() {
-                tracing::warn!("what is done for backups was not done within {LONGEST:?}");
+                tracing::warn!("backup reconcile timed out after {LONGEST:?}");
             }
         }
         sleep(EVERY).await;
@@ -80,7 +81,7 @@ impl Upkeep {
         }
         let due = self.missing.due(without, Instant::now());
         self.take_all(&due).await;
-        // Of what was not told, counts would say that it is not there.
+        // If a query failed, the counts would treat its objects as absent.
         if told.values().any(|it| matches!(it, Answer::Unknown)) {
             return;
         }
@@ -104,9 +105,9 @@ impl Upkeep {
 
     async fn take(&self, step: &Step) {
         let (what, reference) = match step {
-            Step::Create(object) => ("made", object.reference()),
-            Step::Change(of, _) => ("changed", of),
-            Step::Remove(of, _) => ("removed", of),
+            Step::Create(object) => ("create", object.reference()),
+            Step::Change(of, _) => ("update", of),
+            Step::Remove(of, _) => ("delete", of),
         };
         let Some(api) = self.objects(reference) else {
             return;
@@ -129,11 +130,11 @@ impl Upkeep {
             }
         };
         match done {
-            Ok(()) => tracing::info!(%reference, what, "an object that makes backups"),
-            // It is there, and another's; or it was faster.
+            Ok(()) => tracing::info!(%reference, what, "applied change to backup object"),
+            // The name belongs to someone else's object, or another writer was faster.
             Err(kube::Error::Api(status)) if [404, 409].contains(&status.code) => {}
             Err(error) => {
-                tracing::warn!(%reference, %error, what, "an object that makes backups could not be");
+                tracing::warn!(%reference, %error, what, "failed to apply change to backup object");
             }
         }
     }
@@ -152,7 +153,7 @@ impl Upkeep {
         Some(Api::namespaced_with(client, &it.namespace, &resource))
     }
 
-    /// Writes the status of BackupDefaults, where it is another.
+    /// Updates the status of a BackupDefaults if it has changed.
     async fn tell(&self, defaults: &Object, found: Found, beside: &Beside) {
         let before = defaults.value().get("status").cloned().unwrap_or(json!({}));
         let before: BackupDefaultsStatus = serde_json::from_value(before).unwrap_or_default();
@@ -168,16 +169,16 @@ impl Upkeep {
         );
         match all.patch_status(name, &how, &patch).await {
             Ok(_) => {}
-            // Somebody else wrote a part of it; it is looked at again.
+            // Another writer updated part of the status. The next pass retries.
             Err(kube::Error::Api(status)) if status.code == 409 => {}
             Err(error) => {
-                tracing::warn!(name, %error, "the status of BackupDefaults is not written");
+                tracing::warn!(name, %error, "failed to update BackupDefaults status");
             }
         }
     }
 }
 
-/// How many databases have their backups by these defaults, and how many that they are for have none.
+/// Returns the gauges of protected and unprotected databases for one BackupDefaults.
 fn counted((defaults, found): &(&Object, Found)) -> [Sample; 2] {
     let unprotected = u32::try_from(found.unprotected.len()).unwrap_or(u32::MAX);
     let sample = |(family, count): (Family, u32)| Sample {
@@ -192,7 +193,7 @@ fn counted((defaults, found): &(&Object, Found)) -> [Sample; 2] {
     .map(sample)
 }
 
-/// What of an object's metadata refuses a write when it has changed since.
+/// Returns the patch metadata that sets a `resourceVersion` precondition.
 pub(super) fn version(object: &Object) -> Value {
     json!({"resourceVersion": object.value().pointer("/metadata/resourceVersion")})
 }

@@ -1,4 +1,4 @@
-//! The status of BackupDefaults: whether they can be used, and which databases have no backups.
+//! Status of a BackupDefaults: whether it is valid, and which databases have no backups.
 
 use jiff::Timestamp;
 
@@ -7,17 +7,17 @@ use crate::k8s::backup_cache::Beside;
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
-/// How many databases without backups are named.
+/// Maximum number of unprotected databases listed in the status.
 const MOST: usize = 100;
 
-/// What is found of the databases to which BackupDefaults apply.
+/// Backup coverage of the databases to which one BackupDefaults applies.
 #[derive(Debug, Default)]
 pub(super) struct Found {
     pub(super) injected: u32,
     pub(super) unprotected: Vec<UnprotectedSpec>,
 }
 
-/// The status with what was found, in place of what it was. Conditions that somebody else keeps stay.
+/// Computes the new status from `coverage`. Conditions that other writers maintain are preserved.
 pub(super) fn status(
     defaults: &Object,
     before: &BackupDefaultsStatus,

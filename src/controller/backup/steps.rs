@@ -1,35 +1,37 @@
-//! What is to be done so that the objects beside a database are those that make its backups.
+//! Computes the steps that bring the backup objects of a database to their desired state.
 //!
-//! Only what we made, and nobody has changed since, is ever changed or removed. What we wrote stands in an
-//! annotation: as long as all of it is still there, whatever has been added to it came by default.
+//! Only objects that firebreak created, and that have not been edited since, are updated or
+//! deleted. An annotation records the spec that firebreak wrote. As long as all of it is still
+//! present, any other fields are taken to be defaults.
 
 use serde_json::{Map, Value, json};
 
 use crate::backup::{Left, Why};
 use crate::object::{Object, ObjectRef};
 
-/// The annotation with the spec as we wrote it.
+/// Annotation that holds the spec as firebreak wrote it.
 const WRITTEN: &str = "firebreak.dev/written";
-/// A kind of which the operator refuses changes of some fields, and these fields.
+/// A kind whose operator rejects updates to some fields, and those fields.
 const FIXED: (&str, [&str; 2]) = ("PhysicalBackup", ["/schedule/cron", "/storage"]);
 
-/// One thing to be done.
+/// One write to a backup object.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Step {
-    /// Make this object.
+    /// Creates this object.
     Create(Object),
-    /// Merge this into an object that we made.
+    /// Applies this merge patch to a managed object.
     Change(ObjectRef, Value),
-    /// Remove an object that we made, by its UID.
+    /// Deletes the managed object with this UID.
     Remove(ObjectRef, String),
 }
 
-/// What is to be done, with what there should be or why there is nothing, and what we made before.
+/// Computes the steps from the desired objects (or the reason why there are none) and the existing
+/// managed objects.
 pub(super) fn steps(wanted: Result<&[Value], &Left>, made: &[Object]) -> Vec<Step> {
     let wanted = match wanted {
         Ok(wanted) => wanted,
         Err(left) if ends(left.why) => &[],
-        // It may be otherwise soon, and backups go on meanwhile.
+        // The reason may be temporary, so let the existing backups continue.
         Err(_) => return Vec::new(),
     };
     let of = |it: &Value| made.iter().find(|made| is_named(made, it));
@@ -41,7 +43,7 @@ pub(super) fn steps(wanted: Result<&[Value], &Left>, made: &[Object]) -> Vec<Ste
     kept.chain(removed).collect()
 }
 
-/// Whether what we made goes with a reason.
+/// Whether this skip reason causes the managed objects to be deleted.
 fn ends(why: Why) -> bool {
     [Why::NoDefaults, Why::OptedOut].contains(&why)
 }
@@ -62,7 +64,8 @@ fn remove(made: &Object) -> Step {
     Step::Remove(made.reference().clone(), uid.to_owned())
 }
 
-/// What is to be done so that an object is as it should be. What we wrote tells whether it is.
+/// Returns the steps that bring one object to its desired state, by comparing with the last applied
+/// spec.
 fn keep(wanted: &Value, made: Option<&Object>) -> Vec<Step> {
     let Some(made) = made else {
         return create(wanted).into_iter().collect();
@@ -81,7 +84,7 @@ fn keep(wanted: &Value, made: Option<&Object>) -> Vec<Step> {
     vec![Step::Change(made.reference().clone(), patch)]
 }
 
-/// Whether the operator would refuse to have an object changed into this.
+/// Whether the operator would reject an update of the object to the desired spec.
 fn is_refused(made: &Object, wanted: &Value) -> bool {
     let (kind, fields) = FIXED;
     let written = written(made).unwrap_or_default();
@@ -91,7 +94,7 @@ fn is_refused(made: &Object, wanted: &Value) -> bool {
             .any(|field| written.pointer(field) != wanted.pointer(field))
 }
 
-/// What we wrote before and do not write now, as a merge takes it away.
+/// Returns a merge patch that removes the fields that were last applied but are no longer desired.
 fn dropped(made: &Object, wanted: &Value) -> Map<String, Value> {
     let before = written(made).unwrap_or_default();
     let keys = before.as_object().into_iter().flat_map(Map::keys);
@@ -103,13 +106,13 @@ fn written(made: &Object) -> Option<Value> {
     serde_json::from_str(made.annotation(WRITTEN)?).ok()
 }
 
-/// Whether all that we wrote of an object is still there.
+/// Whether the object still contains all of the last applied spec.
 fn is_untouched(made: &Object) -> bool {
     let spec = made.value().get("spec").unwrap_or(&Value::Null);
     written(made).is_some_and(|written| holds(spec, &written))
 }
 
-/// Whether a value has all that another has; what is in a list has to be the same.
+/// Whether `value` contains everything in `desired`. Arrays must be equal.
 fn holds(value: &Value, wanted: &Value) -> bool {
     match (value, wanted) {
         (Value::Object(value), Value::Object(wanted)) => wanted
@@ -129,11 +132,11 @@ mod tests {
             "spec": {"schedule": schedule, "cluster": {"name": "db1"}}})
     }
 
-    /// What became of an object that we made: with a default, and with what somebody wrote.
+    /// Returns a managed object after defaulting and after a user's `edits`.
     fn made(name: &str, edits: &Value) -> Object {
         let created = steps(Ok(&[wanted(name, "daily")]), &[]);
         let [Step::Create(object)] = &created[..] else {
-            panic!("nothing is made");
+            panic!("expected one Create step");
         };
         let mut object = object.value().clone();
         object["metadata"]["uid"] = json!("u-1");
@@ -163,7 +166,7 @@ mod tests {
         let steps_of = |edits: Value| steps(Ok(&weekly), &[made("a", &edits)]);
         let changed = steps_of(json!({}));
         let [Step::Change(of, patch)] = &changed[..] else {
-            panic!("nothing is changed");
+            panic!("expected one Change step");
         };
         assert_eq!(of.name, "a");
         assert_eq!(patch["spec"]["schedule"], "weekly");
@@ -176,7 +179,7 @@ mod tests {
         less["spec"] = json!({"schedule": "weekly"});
         let changed = steps(Ok(&[less]), &[made("a", &json!({}))]);
         let [Step::Change(_, patch)] = &changed[..] else {
-            panic!("nothing is changed");
+            panic!("expected one Change step");
         };
         assert_eq!(
             patch["spec"],

@@ -1,9 +1,10 @@
-//! Whether the storage of BackupDefaults takes backups: asked by the leader, where an annotation wants it.
+//! Verifies that the storage of a BackupDefaults accepts backups. The leader does this if an
+//! annotation requests it.
 //!
-//! Some operators stop a database whose first backup fails. So those are given backups only when an object
-//! could be written to the bucket and deleted again. For that the keys are needed, and only for that: they are
-//! read from a secret in firebreak's own namespace, of the name that the secret has beside databases, and
-//! never kept.
+//! Some operators stop a database whose first backup fails, so those databases get backups only
+//! after an object has been written to the bucket and deleted again. The credentials are needed for
+//! this check alone and are never cached. They are read from a Secret in firebreak's own namespace
+//! that has the same name as the Secret in the databases' namespaces.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,29 +24,30 @@ use crate::k8s::backup_cache::Beside;
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
-/// The annotation of BackupDefaults that wants it asked.
+/// Annotation of a BackupDefaults that enables verification.
 const WANTED: &str = "firebreak.dev/verify-storage";
-/// How often it is looked whether something is to be asked.
+/// Interval at which the loop checks whether a verification is due.
 const EVERY: Duration = Duration::from_secs(15);
-/// For how long an answer is good.
+/// Time for which a successful verification is valid.
 const GOOD: SignedDuration = SignedDuration::from_hours(24);
-/// After how long a bucket that could not be reached is tried again.
+/// Delay before an unreachable bucket is tried again.
 const AGAIN: SignedDuration = SignedDuration::from_mins(5);
 
-/// Asks the storages that are to be verified, for ever.
+/// Verifies storage whenever it is due, until cancelled.
 pub async fn verify(client: Client, namespace: String, beside: impl Fn() -> Arc<Beside>) {
     loop {
         for defaults in beside().written().filter(|it| is_due(it, Timestamp::now())) {
             if let Err(error) = verify_one(&client, &namespace, defaults).await {
                 let name = &defaults.reference().name;
-                tracing::warn!(name, %error, "whether storage is reachable could not be written down");
+                tracing::warn!(name, %error, "failed to record storage verification in BackupDefaults status");
             }
         }
         sleep(EVERY).await;
     }
 }
 
-/// Whether it is to be asked: it is wanted, and was not asked of what is written now, or too long ago.
+/// Whether verification is enabled, and its last result is missing, expired or for another
+/// generation.
 fn is_due(defaults: &Object, now: Timestamp) -> bool {
     if defaults.annotation(WANTED) != Some("true") {
         return false;
@@ -63,28 +65,34 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> kube
     let name = &defaults.reference().name;
     let written = defaults.spec().value().cloned().unwrap_or_default();
     let Ok(spec) = serde_json::from_value::<BackupDefaultsSpec>(written) else {
-        // Its other condition says what is wrong with it.
+        // The `Ready` condition reports the invalid spec.
         return Ok(());
     };
     let found = ask(client, namespace, &spec).await;
     match &found {
-        Ok(()) => tracing::info!(name, "the storage of backups is reachable"),
+        Ok(()) => tracing::info!(name, "verified storage of BackupDefaults"),
         Err(why) => {
             let (reason, why) = (why.reason, &why.message);
-            tracing::warn!(name, reason, why, "the storage of backups is not reachable");
+            tracing::warn!(
+                name,
+                reason,
+                why,
+                "failed to verify storage of BackupDefaults"
+            );
         }
     }
     let mut conditions = status(defaults).conditions;
     conditions.retain(|it| it.type_ != STORAGE_REACHABLE);
     conditions.push(condition(&found, defaults.generation(), Timestamp::now()));
-    // Whoever writes the rest of the status is not to lose this, nor this the rest.
+    // The precondition keeps this write and the writer of the rest of the status from overwriting
+    // each other.
     let patch = json!({"metadata": version(defaults), "status": {"conditions": conditions}});
     let (all, how) = (
         Api::<BackupDefaults>::all(client.clone()),
         PatchParams::default(),
     );
     match all.patch_status(name, &how, &Patch::Merge(patch)).await {
-        // It is asked again as it is then.
+        // The next pass verifies the updated object.
         Err(kube::Error::Api(status)) if status.code == 409 => Ok(()),
         written => written.map(drop),
     }
@@ -106,7 +114,7 @@ async fn ask(
         reason: "NoKeys",
         message,
     };
-    let place = format!("secret {namespace}/{}", s3.credentials_secret);
+    let place = format!("Secret {namespace}/{}", s3.credentials_secret);
     let secret = secrets.get(&s3.credentials_secret).await;
     let secret = secret.map_err(|error| missing(format!("{place}: {error}")))?;
     let data = secret.data.unwrap_or_default();
@@ -114,7 +122,7 @@ async fn ask(
         let value = data
             .get(key)
             .and_then(|it| String::from_utf8(it.0.clone()).ok());
-        value.ok_or_else(|| missing(format!("{place} has no text under {key}")))
+        value.ok_or_else(|| missing(format!("{place} has no UTF-8 value for key {key}")))
     };
     let keys = Keys {
         id: key("AWS_ACCESS_KEY_ID")?,
@@ -123,14 +131,15 @@ async fn ask(
     probe(s3, keys, &spec.storage.name).await
 }
 
-/// What is told. The time is that of the answer, not of the last other one: it says until when it is good.
+/// Builds the storage condition. `lastTransitionTime` is the time of this check, not of the last
+/// change, because it determines when the result expires.
 fn condition(
     found: &Result<(), Unreachable>,
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
     let said = match found {
-        Ok(()) => ("WrittenAndDeleted", "an object was written and deleted"),
+        Ok(()) => ("WrittenAndDeleted", "wrote and deleted a test object"),
         Err(why) => (why.reason, why.message.as_str()),
     };
     Condition::new(STORAGE_REACHABLE, found.is_ok(), said, (generation, now))

@@ -1,4 +1,4 @@
-//! Backups that a CronJob makes: it is made to run once more, as by hand.
+//! Backups taken by a CronJob. Triggers one extra Job, as a user would manually.
 
 use serde_json::{Value, json};
 
@@ -6,22 +6,24 @@ use crate::k8s::dynamic::{Failure, Reach, named};
 use crate::object::Object;
 use crate::run::observed::Backup;
 
-/// For how many seconds a Job stays at least once it is done: it is looked at whether it was.
+/// Minimum `ttlSecondsAfterFinished` of the Job, so that its result can be observed.
 const KEPT: u64 = 600;
 
-/// The Job that the CronJob of this namespace and name would make now.
+/// Fetches a CronJob by namespace and name, and returns the spec and owner references of its next
+/// Job.
 pub(super) async fn wanted(reach: &Reach, place: (&str, &str)) -> Result<(Value, Value), Failure> {
     let it = named(("batch", "v1"), "CronJob", place);
     let found = reach.get(&it).await?;
-    let found = found.ok_or_else(|| Failure::Silent(format!("{it} is gone")))?;
+    let found = found.ok_or_else(|| Failure::Silent(format!("{it} not found")))?;
     once(&found).map_err(Failure::Silent)
 }
 
-/// The spec of the Job that a CronJob would make now, and whose it is: of the CronJob, which then knows of its success.
+/// Returns the spec and owner references of the Job that a CronJob would create now. The CronJob
+/// owns the Job, so it records the Job's success.
 pub(super) fn once(cron_job: &Object) -> Result<(Value, Value), String> {
     let it = cron_job.reference();
     let spec = cron_job.value().pointer("/spec/jobTemplate/spec").cloned();
-    let mut spec = spec.ok_or_else(|| format!("{it} has no template"))?;
+    let mut spec = spec.ok_or_else(|| format!("{it} has no spec.jobTemplate.spec"))?;
     if let Some(kept) = spec.get_mut("ttlSecondsAfterFinished") {
         *kept = json!(kept.as_u64().max(Some(KEPT)));
     }
@@ -30,7 +32,7 @@ pub(super) fn once(cron_job: &Object) -> Result<(Value, Value), String> {
     Ok((spec, owners))
 }
 
-/// What a Job tells of the backup that it makes.
+/// Returns the state of the backup that a Job takes.
 pub(super) fn told(job: &Object) -> Backup {
     let finished = job
         .at(&["status", "completionTime"])
@@ -40,7 +42,7 @@ pub(super) fn told(job: &Object) -> Backup {
             finished,
             own: true,
         },
-        _ if job.has_condition(&["Failed"]) => Backup::Failed("its Job failed".to_owned()),
+        _ if job.has_condition(&["Failed"]) => Backup::Failed("the backup Job failed".to_owned()),
         Some(_) | None => Backup::Running,
     }
 }

@@ -1,4 +1,5 @@
-//! Backups of a PostgresCluster, which is asked for one by an annotation, if it says how they are made by hand.
+//! Manual backups of a PostgresCluster. An annotation triggers one, provided that the spec
+//! configures manual backups.
 
 use serde_json::{Value, json};
 
@@ -9,10 +10,10 @@ use crate::run::observed::Backup;
 
 const GROUP: &str = "postgres-operator.crunchydata.com";
 const KIND: &str = "PostgresCluster";
-/// Each new value of it is one backup.
+/// Annotation that triggers one backup for each new value.
 const ASKED: &str = "postgres-operator.crunchydata.com/pgbackrest-backup";
 
-/// Whether a database is asked like this.
+/// Whether the database is backed up through the annotation.
 pub(super) fn is_for(group: &Group) -> bool {
     group.api_group == GROUP && group.kind == KIND
 }
@@ -21,10 +22,10 @@ pub(super) fn reference(group: &Group) -> ObjectRef {
     named((GROUP, "v1beta1"), KIND, (&group.namespace, &group.name))
 }
 
-/// Asks for a backup, unless this one was asked for.
+/// Requests the backup `name`, unless it has been requested already.
 pub(super) async fn ask(reach: &Reach, it: &ObjectRef, name: &str) -> Result<(), Failure> {
     let found = reach.get(it).await?;
-    let found = found.ok_or_else(|| Failure::Silent(format!("{it} is gone")))?;
+    let found = found.ok_or_else(|| Failure::Silent(format!("{it} not found")))?;
     let patch = asking(&found, name).map_err(Failure::Silent)?;
     if found.annotation(ASKED) == Some(name) {
         return Ok(());
@@ -32,19 +33,19 @@ pub(super) async fn ask(reach: &Reach, it: &ObjectRef, name: &str) -> Result<(),
     reach.patch(it, &patch).await
 }
 
-/// The change by which it is asked. Without `manual` in its spec nothing would come of that, and what its user wrote is
-/// not ours to change.
+/// Returns the patch that requests a backup. Fails if the spec has no `manual` section: the
+/// annotation would have no effect, and firebreak does not edit the user's spec.
 pub(super) fn asking(database: &Object, name: &str) -> Result<Value, String> {
     let manual = database.value().pointer("/spec/backups/pgbackrest/manual");
     if manual.is_none_or(Value::is_null) {
         let it = database.reference();
-        let how = "how it is backed up by hand (spec.backups.pgbackrest.manual)";
-        return Err(format!("{it} does not say {how}"));
+        let how = "spec.backups.pgbackrest.manual";
+        return Err(format!("{it} does not configure manual backups; set {how}"));
     }
     Ok(json!({"metadata": {"uid": database.uid(), "annotations": {ASKED: name}}}))
 }
 
-/// What it tells of the backup that was asked for by this name.
+/// Returns the state of the backup that was requested as `name`.
 pub(super) fn told(database: &Object, name: &str) -> Backup {
     let backup = database
         .root()
@@ -61,7 +62,9 @@ pub(super) fn told(database: &Object, name: &str) -> Backup {
     let count = |field: &str| backup.get(field).integer().ok().flatten().unwrap_or(0);
     let finished = backup.get("completionTime").text().ok().flatten();
     match finished.and_then(|it| it.parse().ok()) {
-        _ if count("failed") > 0 => Backup::Failed("it says that it failed".to_owned()),
+        _ if count("failed") > 0 => {
+            Backup::Failed("the PostgresCluster reports that the manual backup failed".to_owned())
+        }
         Some(finished) if count("succeeded") > 0 => Backup::At {
             finished,
             own: true,

@@ -1,4 +1,5 @@
-//! Backups that are objects of an operator: what is asked for, and how it is told that one is made.
+//! Backups that are custom resources of an operator: how to build the spec, and how to read the
+//! status.
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -9,27 +10,28 @@ use crate::k8s::stored_runs::created;
 use crate::object::Object;
 use crate::run::observed::Backup;
 
-/// How a backup of one kind of database is asked for.
+/// Describes the backup resource for one kind of database.
 pub(super) struct Kind {
     group: &'static str,
     database: &'static str,
     pub(super) backup: &'static str,
     pub(super) version: &'static str,
-    /// What is asked for; none where nothing says where backups go.
+    /// Builds the spec of a backup. Returns `None` if no backup storage is configured.
     spec: fn(&Object, &Beside) -> Option<Value>,
     says: Says,
 }
 
-/// How a backup tells that it is made.
+/// The way in which a backup object reports completion.
 enum Says {
-    /// By a word, and a time beside it.
+    /// A state field and a completion timestamp.
     Word {
         state: &'static str,
         made: &'static str,
         failed: &'static [&'static str],
         finished: &'static str,
     },
-    /// By a condition that holds of one that failed too: what counts beside it is what was seen to be left behind.
+    /// A `Complete` condition, which is also true for a failed backup. The inventory must therefore
+    /// also show that the backup produced data.
     Complete,
 }
 
@@ -138,8 +140,8 @@ fn name(database: &Object) -> &str {
     &database.reference().name
 }
 
-/// The storage that backups go to already: the first that an entry of this list names, else the main one, else the first by
-/// name that is not for logs.
+/// Returns the storage that backups already use: the first that an enabled entry of `list` names,
+/// else the main one, else the first by name that is not used for PITR logs.
 fn storage<'d>(database: &'d Object, list: &str) -> Option<&'d str> {
     let backup = database.value().pointer("/spec/backup")?;
     let storages = backup.get("storages")?.as_object()?;
@@ -180,11 +182,12 @@ fn of_cnpg(cluster: &Object) -> Option<Value> {
     }
 }
 
-/// What is behind the prefix of a schedule where a backup before a run goes.
+/// Suffix added to the S3 prefix of a scheduled backup for backups that are taken before runs.
 const BEFORE_RUNS: &str = "/before-runs";
 
-/// The same as one that is made by a schedule, beside what that keeps. Those of earlier runs are a model only where nothing
-/// else is: their storage may be given up by now.
+/// Builds a PhysicalBackup spec from the scheduled one, stored apart from the backups that the
+/// schedule retains. Backups of earlier runs serve as the template only as a last resort, because
+/// their storage may have been retired.
 fn of_mariadb(database: &Object, beside: &Beside) -> Option<Value> {
     let it = database.reference();
     let all = beside.objects(("k8s.mariadb.com", "PhysicalBackup"), &it.namespace)?;
@@ -203,32 +206,32 @@ fn of_mariadb(database: &Object, beside: &Beside) -> Option<Value> {
     Some(spec)
 }
 
-/// How a database is backed up by an object of its operator.
+/// Returns the backup resource for a database, if its operator has one.
 pub(super) fn kind(group: &Group) -> Option<&'static Kind> {
     KINDS
         .iter()
         .find(|it| group.api_group == it.group && group.kind == it.database)
 }
 
-/// The kinds of which backups are made, group and kind.
+/// Returns the group and kind of every supported backup resource.
 pub(super) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     KINDS.iter().map(|it| (it.group, it.backup))
 }
 
 impl Kind {
-    /// The API group of database and backup.
+    /// Returns the API group and version of the database and its backups.
     pub(super) fn group(&self) -> (&'static str, &'static str) {
         (self.group, self.version)
     }
 
-    /// What a backup of a database is to be.
+    /// Builds the spec of a backup of a database.
     pub(super) fn spec(&self, group: &Group, beside: &Beside) -> Result<Value, String> {
         let database = self.find(group, beside);
-        let database = database.ok_or_else(|| format!("{group} cannot be seen"))?;
+        let database = database.ok_or_else(|| format!("{group} is not in the watch cache"))?;
         (self.spec)(&database, beside).ok_or_else(|| nowhere(group))
     }
 
-    /// Why no backup of a database can be asked for, where that is known; a phrase.
+    /// Returns the reason why no backup of a database can be requested, if one is known.
     pub(super) fn lacks(&self, group: &Group, beside: &Beside) -> Option<String> {
         let database = self.find(group, beside)?;
         let spec = (self.spec)(&database, beside);
@@ -241,7 +244,8 @@ impl Kind {
         databases.into_iter().find(named)
     }
 
-    /// What a backup tells of itself; `newest` is when the newest was finished that has left something behind.
+    /// Returns the state of a backup object. `newest` is the completion time of the newest backup
+    /// that produced data.
     pub(super) fn told(&self, backup: &Object, newest: Option<Timestamp>) -> Backup {
         match &self.says {
             Says::Word {
@@ -256,7 +260,7 @@ impl Kind {
 }
 
 fn nowhere(group: &Group) -> String {
-    format!("nothing says where backups of {group} go")
+    format!("{group} has no backup storage configured")
 }
 
 fn by_word(
@@ -272,7 +276,7 @@ fn by_word(
             finished,
             own: true,
         },
-        _ if failed.contains(&state) => Backup::Failed(format!("its state is {state:?}")),
+        _ if failed.contains(&state) => Backup::Failed(format!("the backup is in state {state:?}")),
         _ => Backup::Running,
     }
 }
@@ -286,7 +290,7 @@ fn by_condition(backup: &Object, newest: Option<Timestamp>) -> Backup {
         .any(|it| it.get("reason").text() == Ok(Some(FAILED)));
     let since = created(backup);
     match newest.filter(|newest| since.is_some_and(|since| *newest >= since)) {
-        _ if failed => Backup::Failed(format!("it says {FAILED}")),
+        _ if failed => Backup::Failed(format!("the backup has a condition with reason {FAILED}")),
         Some(finished) if backup.has_condition(&["Complete"]) => Backup::At {
             finished,
             own: true,

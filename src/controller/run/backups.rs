@@ -1,7 +1,8 @@
-//! Backups before an experiment: how new the newest is, and one that is made under a name of the run.
+//! Backups before a run: the age of the newest backup, and taking one that is named after the run.
 //!
-//! Most operators take an object of their own (`backup_objects`). Where a CronJob backs a database up, it is made to run
-//! once more (`backup_jobs`), and a PostgresCluster is asked by an annotation (`backup_manual`).
+//! Most operators have a backup resource (`backup_objects`). If a CronJob backs up the database, it
+//! is triggered once more (`backup_jobs`). A PostgresCluster is triggered by an annotation
+//! (`backup_manual`).
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -16,17 +17,17 @@ use crate::object::{Object, ObjectRef};
 use crate::run::observed::Backup;
 use crate::run::pin::{MANAGED_BY, RUN};
 
-/// The label of a backup with the uid of the run that it was made for. It is no part of what the run injects, and
-/// stays when that is removed.
+/// Label with the UID of the run that a backup was taken for. The backup is not part of the fault,
+/// and is retained when the run's objects are deleted.
 const MADE_FOR: &str = "firebreak.dev/backup-for";
 
-/// How a database is backed up when somebody asks.
+/// Method of taking an on-demand backup of a database.
 enum Way<'g> {
-    /// By an object of its operator.
+    /// Create a backup object of the operator.
     Object(&'static Kind),
-    /// By an annotation.
+    /// Annotate the database.
     Manual,
-    /// By this CronJob, namespace and name.
+    /// Create a Job from the CronJob with this namespace and name.
     Job(&'g str, &'g str),
 }
 
@@ -42,10 +43,10 @@ fn way(group: &Group) -> Result<Way<'_>, String> {
         .as_deref()
         .and_then(|it| it.backed_up_by.as_ref());
     let job = job.map(|(namespace, name)| Way::Job(namespace, name));
-    job.ok_or_else(|| format!("nobody knows how {group} is backed up"))
+    job.ok_or_else(|| format!("no supported backup method for {group}"))
 }
 
-/// How the backup of this name is found.
+/// Returns the object that reports the state of the backup `name`.
 fn reference(way: &Way<'_>, group: &Group, name: &str) -> ObjectRef {
     match way {
         Way::Object(kind) => named(kind.group(), kind.backup, (&group.namespace, name)),
@@ -54,14 +55,15 @@ fn reference(way: &Way<'_>, group: &Group, name: &str) -> ObjectRef {
     }
 }
 
-/// What is known of backups. The one that a run has asked for is looked at while it waits for it.
+/// Observes the newest backup of a database or, while the run waits for one that it requested, that
+/// backup.
 pub(super) async fn look(
     reach: &Reach,
     open: &Open,
     (group, beside): (Option<&Group>, &Beside),
 ) -> Backup {
     let Some(group) = group else {
-        return Backup::Unknown("the database cannot be seen".to_owned());
+        return Backup::Unknown("the database is not in the inventory".to_owned());
     };
     let asked = open.run.status.backup.as_ref();
     let asked = asked.filter(|it| it.finished_at.is_none());
@@ -76,7 +78,7 @@ pub(super) async fn look(
         },
         Some(inventory::Backup::Never) => Backup::Never,
         Some(inventory::Backup::Unknown(why)) => Backup::Unknown(why.clone()),
-        None => Backup::Unknown(format!("{group} is no database that is known")),
+        None => Backup::Unknown(format!("{group} is not a recognized database")),
     }
 }
 
@@ -99,20 +101,21 @@ async fn own(
     }
 }
 
-/// What is told of the backup of this name, for the run of this uid, by what was found of it.
+/// Returns the state of the backup `name` from its object, checking that it belongs to the run
+/// `uid`.
 fn told((way, group): (&Way<'_>, &Group), found: &Object, (name, uid): (&str, &str)) -> Backup {
     match way {
         Way::Manual => backup_manual::told(found, name),
-        Way::Object(_) | Way::Job(..) if found.label(MADE_FOR) != Some(uid) => {
-            Backup::Failed(format!("{name} is another's backup"))
-        }
+        Way::Object(_) | Way::Job(..) if found.label(MADE_FOR) != Some(uid) => Backup::Failed(
+            format!("backup {name} already exists and does not belong to this run"),
+        ),
         Way::Object(kind) => kind.told(found, newest(group)),
         Way::Job(..) => backup_jobs::told(found),
     }
 }
 
-/// What is known of a backup that is not there. One that cannot be asked for never will be. A Job may be removed as soon
-/// as it is done, and its CronJob knows when that was.
+/// Returns the state of a backup whose object does not exist. A backup that cannot be requested has
+/// failed. A Job may be deleted as soon as it finishes, but its CronJob records when that was.
 fn gone((way, group): (&Way<'_>, &Group), (since, beside): (Option<Timestamp>, &Beside)) -> Backup {
     match (way, newest(group)) {
         (Way::Object(kind), _) => {
@@ -129,7 +132,7 @@ fn gone((way, group): (&Way<'_>, &Group), (since, beside): (Option<Timestamp>, &
     }
 }
 
-/// When the newest backup was finished that has left something behind.
+/// Returns the completion time of the newest backup that produced data.
 fn newest(group: &Group) -> Option<Timestamp> {
     match group.database.as_deref().map(|it| &it.backup) {
         Some(inventory::Backup::At(finished)) => Some(*finished),
@@ -137,7 +140,7 @@ fn newest(group: &Group) -> Option<Timestamp> {
     }
 }
 
-/// Has a backup made under this name, unless it is there.
+/// Requests the backup `name`, unless it already exists.
 pub(super) async fn make(
     reach: &Reach,
     open: &Open,
@@ -159,7 +162,7 @@ pub(super) async fn make(
     }
 }
 
-/// A backup as it is made for the run of this name and uid: what it is to be, and whose it is.
+/// Builds the backup object for a run from its spec and owner references.
 fn object(
     (run, uid): (&str, &str),
     it: &ObjectRef,
@@ -174,7 +177,7 @@ fn object(
     Object::new(value).map_err(|error| error.to_string())
 }
 
-/// The kinds of which backups are made, group and kind.
+/// Returns the group and kind of every supported backup resource.
 pub(crate) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     backup_objects::kinds()
 }
@@ -185,16 +188,17 @@ mod tests {
     use crate::inventory::{Cluster, Inventory};
     use crate::yaml;
 
-    /// A kind of database, how a backup of it is asked for, and how that tells of itself.
+    /// Test case: a kind of database, the request for a backup of it, and the statuses of that
+    /// backup.
     struct Row {
         api: &'static str,
         kind: &'static str,
         spec: &'static str,
-        /// What lies beside it.
+        /// Related objects in the cluster.
         beside: &'static str,
-        /// What is sent to the API server, without the names that are the same for all.
+        /// Request body, without the name, namespace and labels that all cases share.
         sent: &'static str,
-        /// What is said of a backup that is being made, of one that was made at five past ten, and of one that failed.
+        /// Status of a running backup, of one that completed at 10:05, and of a failed one.
         statuses: [&'static str; 3],
     }
 
@@ -281,7 +285,7 @@ mod tests {
         documents.map(|it| it.unwrap().value).collect()
     }
 
-    /// A database, the first of these objects, and what is seen of it.
+    /// A cluster whose first object is the database, with its inventory and backup cache.
     struct World {
         objects: Vec<Object>,
         inventory: Inventory,
@@ -289,7 +293,7 @@ mod tests {
     }
 
     impl Row {
-        /// A database of this kind, or one of which nothing says how it is backed up.
+        /// Builds a database of this kind, with or without backup configuration.
         fn world(&self, says: bool) -> World {
             let mut spec = read(self.spec).remove(0);
             let fields = spec.as_object_mut().unwrap();
@@ -310,7 +314,7 @@ mod tests {
             }
         }
 
-        /// What is to be sent, whole.
+        /// Returns the complete expected request body.
         fn expected(&self) -> Value {
             let mut sent = read(self.sent).remove(0);
             if sent["kind"].is_string() {
@@ -331,7 +335,7 @@ mod tests {
             found.unwrap_or_else(|| panic!("no {kind}")).1
         }
 
-        /// What the API server is sent.
+        /// Returns the request body that is sent to the API server.
         fn sent(&self, way: &Way<'_>) -> Value {
             let it = reference(way, self.group(), "drill-1");
             let wanted = match way {
@@ -343,7 +347,8 @@ mod tests {
             object.value().clone()
         }
 
-        /// What is told once that, or the database that was asked, has this status.
+        /// Returns the backup state once the created object, or the annotated database, has
+        /// `status`.
         fn tells(&self, way: &Way<'_>, sent: &Value, status: &str) -> Backup {
             let mut found = sent.clone();
             if let Way::Manual = way {

@@ -1,5 +1,6 @@
-//! What a run changes of things that were there before it: how many replicas a workload has, which of its pods go first
-//! then, and whether a node takes pods. Each bears a mark for as long, by which it is put back whatever becomes of the run.
+//! Changes that a run makes to existing objects: the replicas of a workload, the order in which its
+//! pods are scaled down, and the schedulability of a node. Each changed object is marked, so that
+//! it can be restored whatever happens to the run.
 
 use futures::future::try_join_all;
 use serde_json::{Value, json};
@@ -11,7 +12,7 @@ use crate::run::observed::{Refusal, Refused};
 use crate::run::pin::{For, RUN, RUN_NAMESPACE};
 use crate::run::spec::status::UndoStatus;
 
-/// The kinds that are changed.
+/// Kinds that a run may change.
 pub(super) const CHANGED: [(&str, &str, &str); 4] = [
     ("", "v1", "Node"),
     ("", "v1", "Pod"),
@@ -19,16 +20,16 @@ pub(super) const CHANGED: [(&str, &str, &str); 4] = [
     ("apps", "v1", "StatefulSet"),
 ];
 
-/// The mark: a label with the uid of the run.
+/// Label that marks a changed object with the UID of the run.
 pub(super) const CHANGED_BY: &str = "firebreak.dev/changed-by";
-/// The annotation with what it was before, and what the run has made of it.
+/// Annotation with the original value and the value that the run set.
 const CHANGE: &str = "firebreak.dev/change";
-/// How much is changed at once.
+/// Maximum number of objects changed concurrently.
 pub(super) const AT_ONCE: usize = 16;
-/// By this annotation a ReplicaSet that becomes smaller chooses its pods, the least first.
+/// Annotation by which a ReplicaSet orders its pods for scale-down, lowest first.
 const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
-/// The field of each kind that is changed.
+/// Returns the path of the field that is changed in each kind.
 fn field(kind: &str) -> &'static [&'static str] {
     match kind {
         "Node" => &["spec", "unschedulable"],
@@ -37,7 +38,7 @@ fn field(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// What a run makes of something, for which so many replicas fewer are to be there.
+/// Returns the value that a run sets. A workload is scaled down by `scale_down_by` replicas.
 fn wanted(undo: &UndoStatus, fewer: usize) -> Value {
     let fewer = u32::try_from(fewer).unwrap_or(u32::MAX);
     match (undo.kind.as_str(), undo.replicas) {
@@ -47,13 +48,13 @@ fn wanted(undo: &UndoStatus, fewer: usize) -> Value {
     }
 }
 
-/// What is to be put back, named.
+/// Returns a reference to the object that an undo entry restores.
 fn reference(undo: &UndoStatus) -> ObjectRef {
     let api = group_version(&undo.api_version);
     named(api, &undo.kind, (&undo.namespace, &undo.name))
 }
 
-/// A merge patch that gives a field this value.
+/// Returns a merge patch that sets the changed field of `kind` to `value`.
 fn patch(kind: &str, value: &Value) -> Value {
     let mut patch = json!({});
     let at = field(kind)
@@ -63,8 +64,9 @@ fn patch(kind: &str, value: &Value) -> Value {
     patch
 }
 
-/// A merge patch that changes something for a run and marks it. None where it is not as the run has found it, or as it is
-/// to be already: what others have done is not ours to take back.
+/// Returns a merge patch that applies a run's change and marks the object. Returns `None` if the
+/// object differs from what the run recorded, is marked or already has the desired value: firebreak
+/// must not revert the changes of others.
 fn change(found: &Object, undo: &UndoStatus, fewer: usize, of: For<'_>) -> Option<Value> {
     let was = found.at(field(&undo.kind)).unwrap_or(&Value::Null);
     let becomes = wanted(undo, fewer);
@@ -80,7 +82,7 @@ fn change(found: &Object, undo: &UndoStatus, fewer: usize, of: For<'_>) -> Optio
     Some(patch)
 }
 
-/// What a run has made of something, from what it was, by the mark.
+/// Returns the original value and the value that a run set, from the annotation.
 fn noted(found: &Object) -> (Value, Option<Value>) {
     let change = found.annotation(CHANGE).unwrap_or_default();
     let mut change: Value = serde_json::from_str(change).unwrap_or_default();
@@ -89,19 +91,21 @@ fn noted(found: &Object) -> (Value, Option<Value>) {
     (from.unwrap_or_default(), to)
 }
 
-/// Whether something bears the mark of a run. Who has taken off its label has not put back what it was.
+/// Whether the object is marked by the run `uid`. Removing only the label does not restore an
+/// object, so the annotation alone counts too.
 fn is_marked(found: &Object, uid: &str) -> bool {
     let by = found.label(CHANGED_BY);
     by.map_or(found.annotation(CHANGE).is_some(), |by| by == uid)
 }
 
-/// Whether something is as a run has made it.
+/// Whether the field still has the value that a run set.
 fn is_as_made(found: &Object, to: Option<&Value>) -> bool {
     let is = found.at(field(&found.reference().kind));
     to == Some(is.unwrap_or(&Value::Null))
 }
 
-/// A merge patch that puts something back and takes the mark off. What somebody has changed since then stays so.
+/// Returns a merge patch that restores an object and removes the mark. A value that someone else
+/// has changed since is left alone.
 fn restoration(found: &Object) -> Value {
     let (from, to) = noted(found);
     let mut patch = if is_as_made(found, to.as_ref()) {
@@ -117,7 +121,8 @@ fn restoration(found: &Object) -> Value {
     patch
 }
 
-/// Changes what a run says that it changes, in that order; what is alike, side by side.
+/// Applies the changes listed in the run's status, in order. Changes of the same type are applied
+/// concurrently.
 pub(super) async fn apply(reach: &Reach, open: &Open) -> Result<(), Failure> {
     let status = &open.run.status;
     let fewer = status.pinned.as_ref().map_or(0, Vec::len);
@@ -148,7 +153,8 @@ async fn apply_one(
     reach.patch(&it, &patch).await
 }
 
-/// Whether all of that can be changed, and everybody would let it, by one of each sort. Nothing is.
+/// Checks that every change is applicable, and dry-runs one change of each type. Nothing is
+/// modified.
 pub(super) async fn tried(
     reach: &Reach,
     undo: &[UndoStatus],
@@ -167,7 +173,7 @@ pub(super) async fn tried(
     Ok(())
 }
 
-/// How something would be changed, or why it cannot be.
+/// Returns the patch for one change, or the reason why it cannot be applied.
 async fn foreseen(
     reach: &Reach,
     undo: &UndoStatus,
@@ -179,13 +185,13 @@ async fn foreseen(
         Some(patch) => Ok((it, patch)),
         None => Err(Refused {
             reason: Refusal::Denied,
-            message: format!("{it} is not as it was found, or changed already"),
+            message: format!("{it} differs from its observed state or has already been changed"),
         }),
     }
 }
 
-/// Whether something is not any more as a run has made it, and, once that is `over`, bears no mark of it either. What is
-/// gone is not to be put back.
+/// Whether the object no longer has the value that the run set. If the run has `ended`, the mark
+/// must be gone too. A deleted object counts as restored.
 pub(super) async fn is_back(
     reach: &Reach,
     (undo, uid): (&UndoStatus, &str),
@@ -196,7 +202,7 @@ pub(super) async fn is_back(
     Ok(ours.is_none_or(|it| !over && !is_as_made(&it, noted(&it).1.as_ref())))
 }
 
-/// Puts something back that a run has changed.
+/// Reverts a change that the run `uid` made.
 pub(super) async fn put_back(
     reach: &Reach,
     (undo, uid): (&UndoStatus, &str),
@@ -207,7 +213,7 @@ pub(super) async fn put_back(
     }
 }
 
-/// Puts back what bears the mark of whatever run.
+/// Restores an object that any run has marked.
 pub(super) async fn restore(reach: &Reach, found: &Object) -> Result<(), Failure> {
     reach.patch(found.reference(), &restoration(found)).await
 }
@@ -243,7 +249,7 @@ mod tests {
         it
     }
 
-    /// What a kind is before a run, and during one that takes away a pod.
+    /// Cases: the state of each kind before a run, and during a run that removes one pod.
     fn rows() -> [(&'static str, Option<u32>, Value, Value); 4] {
         let cost = |cost: &str| json!({"metadata": {"annotations": {DELETION_COST: cost}}});
         [
@@ -277,7 +283,7 @@ mod tests {
             &mut after,
             &restoration(&Object::new(changed.clone()).unwrap()),
         );
-        // Maps that were empty may be there now.
+        // Ignore empty maps that the patches leave behind.
         for path in ["/metadata/annotations", "/spec"] {
             if after.pointer(path) == Some(&json!({})) {
                 let (parent, name) = path.rsplit_once('/').unwrap();
@@ -304,7 +310,11 @@ mod tests {
             ] {
                 assert_eq!(during.pointer(path), becomes.pointer(path), "{kind} {path}");
             }
-            assert_eq!(changed(&during, &undo), None, "{kind}: twice is once");
+            assert_eq!(
+                changed(&during, &undo),
+                None,
+                "{kind}: the change must be idempotent"
+            );
             assert_eq!(restored(&during), before, "{kind}");
         }
     }

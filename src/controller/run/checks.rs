@@ -1,5 +1,5 @@
-//! What is looked at before a run beside the database: that what it is to do can still be read, that its tool is there,
-//! and that our clock is right.
+//! Pre-flight checks other than those of the database: the run's spec still compiles, its chaos
+//! tool is available, and the local clock is accurate.
 
 use jiff::SignedDuration;
 
@@ -9,7 +9,7 @@ use crate::k8s::stored_runs::Open;
 use crate::run::observed::Check;
 use crate::run::spec::status::ResultWord;
 
-/// The API group of the objects of a tool, and which pods carry them out.
+/// API group of a chaos tool, and a predicate that matches its controller pods.
 type Tool = (&'static str, fn(&Pod) -> bool);
 
 const TOOLS: [Tool; 2] = [
@@ -38,7 +38,8 @@ pub(super) fn checks(
         .collect()
 }
 
-/// Whether anybody carries out what it makes. Where no such pod is known, whoever does it is called otherwise.
+/// Checks that a controller of the run's chaos tool is ready. Returns `None` if no pod is
+/// recognized as one, since the controller may have another name.
 fn tool(open: &Open, inventory: &Inventory) -> Option<Check> {
     let template = open.sanctioned.as_ref().ok()?.template.as_ref()?;
     let group = template.reference().group.as_str();
@@ -64,7 +65,7 @@ fn tool(open: &Open, inventory: &Inventory) -> Option<Check> {
     })
 }
 
-/// What is timed by a clock that is wrong is timed wrong.
+/// Checks the clock skew. A wrong clock would make all timing of the run wrong.
 fn clock(ahead: SignedDuration) -> Check {
     let result = if ahead.abs() > TOO_FAR {
         ResultWord::Bad
@@ -75,7 +76,7 @@ fn clock(ahead: SignedDuration) -> Check {
         name: "ClockSkew".to_owned(),
         result,
         seen: format!(
-            "our clock is {}s ahead of the API server's",
+            "the local clock is {}s ahead of the API server's",
             ahead.as_secs()
         ),
     }

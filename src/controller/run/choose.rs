@@ -1,4 +1,5 @@
-//! Who is hit: which members, what is made for that, and what the guard says to it.
+//! Target selection: chooses the members to hit, builds the chaos object, and checks that it would
+//! be admitted.
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -21,7 +22,7 @@ use crate::run::spec::sanctioned::TargetsWord;
 use crate::run::spec::status::{ChaosObject, UndoStatus};
 use crate::run::{native as core, pin};
 
-/// Where it is chosen.
+/// Inputs of target selection.
 #[derive(Clone, Copy)]
 pub(super) struct Place<'a> {
     pub(super) view: &'a View,
@@ -30,7 +31,7 @@ pub(super) struct Place<'a> {
     pub(super) account: &'a str,
 }
 
-/// Chooses for a run, and has everybody say whether that may be made.
+/// Chooses the targets of a run, and checks with dry runs that the fault would be admitted.
 pub(super) async fn choose(
     reach: &Reach,
     open: &Open,
@@ -68,7 +69,7 @@ pub(super) async fn choose(
     })
 }
 
-/// The members that are hit.
+/// Selects the members to hit.
 fn victims<'s>(
     open: &Open,
     sanctioned: &Sanctioned,
@@ -90,7 +91,8 @@ fn victims<'s>(
         .as_ref()
         .filter(|it| it.scale.is_some());
     if scales.is_some() && group.kind == "StatefulSet" {
-        // It is the last that go; were one of them nobody that may be hit, it must not be scaled.
+        // A StatefulSet removes its highest ordinals. If one of those is not eligible, it must not
+        // be scaled.
         candidates = subject.members.iter().collect();
         candidates.sort_by_key(|it| std::cmp::Reverse(ordinal(&it.name)));
     } else if !candidates.is_empty() {
@@ -101,14 +103,17 @@ fn victims<'s>(
     let refused = |reason, message: String| Err(Refused { reason, message });
     if wanted == 0 || candidates.len() < wanted {
         let message = format!(
-            "{wanted} members are to be hit, and {} may be",
+            "not enough eligible members to target: needs {wanted}, found {}",
             candidates.len()
         );
         return refused(Refusal::NoTarget, message);
     }
     candidates.truncate(wanted);
     if let Some(other) = candidates.iter().find(|it| !it.ready || !fits(it)) {
-        return refused(Refusal::NoTarget, format!("{} may not be hit", other.name));
+        return refused(
+            Refusal::NoTarget,
+            format!("{} is not an eligible target", other.name),
+        );
     }
     let is_hit = |it: &Member| candidates.iter().any(|hit| hit.uid == it.uid);
     if let Some(message) = subject.too_few_without(is_hit) {
@@ -117,7 +122,7 @@ fn victims<'s>(
     Ok(candidates)
 }
 
-/// Where the choice begins: for each run elsewhere, and for the same always the same.
+/// Returns the offset at which selection starts. It varies between runs and is stable for one run.
 fn start(uid: &str, candidates: usize) -> usize {
     let mut hasher = DefaultHasher::new();
     uid.hash(&mut hasher);
@@ -125,19 +130,19 @@ fn start(uid: &str, candidates: usize) -> usize {
     usize::try_from(hasher.finish() % count).unwrap_or_default()
 }
 
-/// The number at the end of a name.
+/// Returns the ordinal at the end of a pod name.
 fn ordinal(name: &str) -> u64 {
     let last = name.rsplit('-').next().unwrap_or_default();
     last.parse().unwrap_or_default()
 }
 
-/// At whom an experiment is aimed by itself, and how many of those it means to hit.
+/// Members that an experiment's own spec selects, and how many of them it hits.
 enum Aim<'a> {
-    /// At every member, as firebreak injects by itself.
+    /// A native fault, which selects every member.
     Native(&'a NativeSpec),
-    /// At these pods, by namespace and name, as a template does.
+    /// A template, which selects these pods, by namespace and name.
     Template(Box<Experiment>, BTreeSet<(&'a str, &'a str)>),
-    /// At nobody, because its template cannot be read.
+    /// A template that cannot be parsed, which selects nothing.
     Unreadable,
 }
 
@@ -184,7 +189,7 @@ fn pinned(
         message,
     };
     let template = sanctioned.template.as_ref();
-    let template = template.ok_or_else(|| refused("it has no template".to_owned()))?;
+    let template = template.ok_or_else(|| refused("the experiment has no template".to_owned()))?;
     let inventory = &place.view.inventory;
     let victims = named(members);
     let made = pin::pinned(
@@ -222,8 +227,8 @@ fn chaos_object(object: &Object) -> ChaosObject {
     }
 }
 
-/// Whether everybody would let that be done which firebreak does by itself: the API server by the rights of our account,
-/// quotas, budgets and webhooks.
+/// Dry-runs a native fault against the API server, which checks firebreak's RBAC permissions,
+/// quotas, PodDisruptionBudgets and webhooks.
 async fn tried(
     reach: &Reach,
     (spec, members): (&NativeSpec, &[&Member]),
@@ -237,11 +242,11 @@ async fn tried(
     changes::tried(reach, undo, (members.len(), of)).await
 }
 
-/// The object with what is filled in when it is made, where every webhook permits that, ours among them: what is
-/// promised to a run and what is admitted are to be the same.
+/// Dry-runs the creation of an object through every webhook, including firebreak's, and returns it
+/// with the defaulted spec. The reserved object must equal the one that is later admitted.
 async fn asked(reach: &Reach, wanted: &Object) -> Result<Object, Refused> {
     let filled = reach.create(wanted, true).await?;
-    // What it cannot be told by would be taken for somebody else's, and nobody would end it.
+    // Without its markers the object would be mistaken for someone else's and never be stopped.
     let marks = |it: &Object| {
         let marks = [it.label(RUN_UID), it.annotation(FENCE)];
         marks.map(|it| it.map(str::to_owned))
@@ -249,7 +254,7 @@ async fn asked(reach: &Reach, wanted: &Object) -> Result<Object, Refused> {
     if marks(&filled) != marks(wanted) {
         let it = wanted.reference();
         let message = format!(
-            "a webhook takes off {it} the label {RUN_UID} or the annotation {FENCE}, by which it is found and ended; have it leave them"
+            "a mutating webhook removes the label {RUN_UID} or the annotation {FENCE} from {it}; configure the webhook to preserve both, because firebreak needs them to find and stop the object"
         );
         return Err(Refused {
             reason: Refusal::Denied,
@@ -259,7 +264,7 @@ async fn asked(reach: &Reach, wanted: &Object) -> Result<Object, Refused> {
     Ok(with_spec(wanted, &filled))
 }
 
-/// An object with the spec of another.
+/// Returns `object` with the spec of `defaulted`.
 fn with_spec(object: &Object, filled: &Object) -> Object {
     let mut value = object.value().clone();
     if let Some(spec) = filled.value().get("spec") {
@@ -268,7 +273,7 @@ fn with_spec(object: &Object, filled: &Object) -> Object {
     Object::new(value).unwrap_or_else(|_| object.clone())
 }
 
-/// Whether the policies permit what is done without a tool.
+/// Checks a native fault against the policies.
 fn judged(members: &[&Member], (open, place): (&Open, Place<'_>)) -> Result<(), Refused> {
     let refused = |reason, message| Err(Refused { reason, message });
     let (inventory, policies) = (&*place.view.inventory, &place.view.policies);
@@ -276,7 +281,7 @@ fn judged(members: &[&Member], (open, place): (&Open, Place<'_>)) -> Result<(), 
         return refused(Refusal::GuardUnavailable, why.to_owned());
     }
     if let Some(broken) = policies.broken().first() {
-        let why = format!("a policy cannot be used: {}", broken.problem);
+        let why = format!("a policy is invalid: {}", broken.problem);
         return refused(Refusal::GuardUnavailable, why);
     }
     let Some(deed) = Deed::of(open, &named(members), place.account) else {

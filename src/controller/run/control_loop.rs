@@ -1,8 +1,9 @@
-//! The rounds of whoever leads, and of everybody else.
+//! Control loops of the leader and of all replicas.
 //!
-//! What there is, is listed once a round from what the API server has at hand. A run is taken on when it has
-//! changed, when its time has come, and when somebody stops something; what it is then is read anew. Ticks, and what
-//! was left behind, are seen to beside that: however long they take, the next look at runs does not wait for them.
+//! Each pass lists the objects once, from the API server's watch cache. A run is reconciled when it
+//! has changed, when its requeue time has come, or when an EmergencyStop exists; the reconcile then
+//! reads it again. Ticks and sweeps are handled in a concurrent loop, so they never delay the next
+//! pass over the runs.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,31 +27,33 @@ use crate::object::Object;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::status::PhaseWord;
 
-/// How often it is looked whether anything is new, while something runs and while nothing does.
+/// Poll interval while a run is open. `IDLE_INTERVAL` applies while all runs are over.
 const BUSY: Duration = Duration::from_secs(1);
 const IDLE: Duration = Duration::from_secs(2);
-/// The same where nothing has ever run.
+/// Poll interval while no runs exist.
 const EMPTY: Duration = Duration::from_secs(5);
-/// The same at most where they have never been readable, as without the right to list them.
+/// Maximum poll interval while runs have never been listed successfully, for example without the
+/// RBAC permission.
 const ABSENT: Duration = Duration::from_secs(15);
-/// How often who does not lead looks at what runs.
+/// Interval at which every replica checks the active runs.
 const BESIDE: Duration = Duration::from_secs(15);
-/// How long one turn of a run may take.
+/// Timeout of one reconcile of a run.
 const TURN: Duration = Duration::from_secs(20);
-/// After how long without sight of emergency stops one is taken to be there.
+/// Time for which listing EmergencyStops may fail before one is assumed to exist.
 const BLIND: Duration = Duration::from_secs(30);
-/// How often it is looked for what was left behind.
+/// Interval between sweeps for leftover objects.
 const SWEEP: Duration = Duration::from_mins(1);
 
-/// The runs at one instant, and what stops them.
+/// ExperimentRuns and EmergencyStops as listed in one pass.
 pub(super) struct Seen {
-    /// When this look was begun.
+    /// Start time of the list requests.
     begun: Instant,
     pub(super) runs: Vec<Stored>,
     pub(super) stops: Stops,
 }
 
-/// Emergency stops as they were last seen, and when; before they were seen at all, since when it is looked for them.
+/// Last successful list of EmergencyStops and its time. Before the first one, `at` is when polling
+/// started.
 struct LastStops {
     seen: Option<Vec<Object>>,
     at: Instant,
@@ -64,8 +67,9 @@ impl LastStops {
         }
     }
 
-    /// What is known of them now. Soon after they were last seen they are what they were; who has just begun to look
-    /// knows nothing yet, and does nothing.
+    /// Returns the current EmergencyStops. If the list failed, the last result stays valid for
+    /// `MAX_STOPS_STALENESS`. Returns `None` if there is none yet, in which case the caller does
+    /// nothing.
     fn now(&mut self, listed: Result<Vec<Object>, String>) -> Option<Stops> {
         match listed {
             Ok(stops) => {
@@ -79,7 +83,7 @@ impl LastStops {
 }
 
 impl Scheduler {
-    /// What runs, and what is stopped; nothing where that cannot be read.
+    /// Lists ExperimentRuns and EmergencyStops. Returns `None` if they are unavailable.
     async fn seen(&self, last: &mut LastStops) -> Option<Seen> {
         let begun = Instant::now();
         let (runs, stops) = tokio::join!(
@@ -87,11 +91,12 @@ impl Scheduler {
             stored_runs::all(&self.reach, STOP)
         );
         let stops = last.now(stops.map_err(|failure| failure.to_string()))?;
-        let runs = runs.inspect_err(|failure| tracing::warn!(%failure, "runs cannot be read"));
+        let runs =
+            runs.inspect_err(|failure| tracing::warn!(%failure, "failed to list ExperimentRuns"));
         let runs = runs.ok()?.into_iter().filter_map(|it| {
             let name = it.reference().to_string();
             let read = Stored::read(it);
-            read.inspect_err(|error| tracing::error!(name, error, "a run cannot be read"))
+            read.inspect_err(|error| tracing::error!(name, error, "failed to parse ExperimentRun"))
                 .ok()
         });
         Some(Seen {
@@ -101,14 +106,14 @@ impl Scheduler {
         })
     }
 
-    /// Every sanctioned experiment; nothing where they cannot be read.
+    /// Lists all SanctionedExperiments. Returns `None` on failure.
     async fn experiments(&self) -> Option<Vec<Object>> {
         let all = stored_runs::all(&self.reach, KIND).await;
-        all.inspect_err(|failure| tracing::warn!(%failure, "experiments cannot be read"))
+        all.inspect_err(|failure| tracing::warn!(%failure, "failed to list SanctionedExperiments"))
             .ok()
     }
 
-    /// Has everything counted from nothing on.
+    /// Initializes the counters of every experiment to zero.
     async fn introduce(&self, seen: &Seen) {
         if let Some(experiments) = self.experiments().await {
             introduce(&experiments, seen);
@@ -116,19 +121,19 @@ impl Scheduler {
     }
 }
 
-/// The turns of runs that are under way, one a run at most. They outlast their round where they have to: a run that waits
-/// for slow answers must not keep the fault of another from being watched, or ended.
+/// Reconciles in flight, at most one per run. They may outlast the pass that started them, so that
+/// a run waiting on slow responses does not keep another run's fault from being monitored or ended.
 #[derive(Default)]
 struct Turns<'a> {
-    /// Each tells the uid of its run, when it was begun, and what came of it.
+    /// Each future yields the UID of its run, its start time and its result.
     going: FuturesUnordered<BoxFuture<'a, (String, Timestamp, Turned)>>,
-    /// The uids of their runs.
+    /// UIDs of the runs being reconciled.
     of: BTreeSet<String>,
     due: Due,
 }
 
 impl<'a> Turns<'a> {
-    /// Takes those of the runs on whose time has come.
+    /// Starts a reconcile for every run that is due.
     fn begin(&mut self, scheduler: &'a Scheduler, seen: &Arc<Seen>) {
         let now = (scheduler.now)();
         let is_due = |run: &&Stored| {
@@ -143,13 +148,13 @@ impl<'a> Turns<'a> {
             self.going.push(Box::pin(async move {
                 let turn = scheduler.turn((&namespace, &name), &seen.stops, Who::Leader);
                 let turned = timeout(TURN, turn).await;
-                // What took too long is taken on once more.
+                // Requeue immediately after a timeout.
                 (uid, now, turned.unwrap_or((Some(now), String::new())))
             }));
         }
     }
 
-    /// Goes on with them until none is left. Who stops waiting for that loses none.
+    /// Drives the reconciles until none is left. Cancel safe.
     async fn finish(&mut self) {
         while let Some((uid, begun, (wake, version))) = self.going.next().await {
             self.of.remove(&uid);
@@ -157,7 +162,7 @@ impl<'a> Turns<'a> {
         }
     }
 
-    /// Waits for something else, and goes on with them meanwhile.
+    /// Awaits `other` while driving the reconciles.
     async fn beside<T>(&mut self, other: impl Future<Output = T>) -> T {
         let mut other = Box::pin(other);
         tokio::select! {
@@ -166,25 +171,27 @@ impl<'a> Turns<'a> {
         }
     }
 
-    /// Forgets the runs that are over or gone, and in no turn; their uids.
+    /// Forgets the runs that are over or deleted and not being reconciled. Returns their UIDs.
     fn forget(&mut self, seen: &Seen) -> Vec<String> {
         let is_open = |uid: &str| seen.runs.iter().any(|it| it.uid() == uid && !it.is_over());
         self.due.keep(|uid| self.of.contains(uid) || is_open(uid))
     }
 }
 
-/// Whether anything is stopped, or nobody knows.
+/// Whether an EmergencyStop exists, or that is unknown.
 fn stops_some(stops: &Stops) -> bool {
     stops.as_ref().map_or(true, |stops| !stops.is_empty())
 }
 
-/// Whether a run may have something in effect, or is about to.
+/// Whether a run may have a fault in effect, or is about to.
 fn is_live(run: &Stored) -> bool {
     run.status.phase < PhaseWord::Reverting
 }
 
-/// Whether every replica looks at a run, by the runs of its last round. Whoever leads stores each look at a fault, and what is
-/// being looked at is left to them: by a clock of ours that is wrong nobody would have looked at it for long.
+/// Whether every replica should reconcile a run, given the runs of its previous pass. The leader
+/// stores each observation of a fault, so a run that keeps changing is left to the leader. This
+/// compares versions, not times: with a wrong local clock the run would seem to have been
+/// unobserved for long.
 fn is_for_all(run: &Stored, stops: &Stops, before: &[Stored]) -> bool {
     let mut before = before.iter();
     let is_left = before.any(|it| it.uid() == run.uid() && it.version() == run.version());
@@ -192,7 +199,7 @@ fn is_for_all(run: &Stored, stops: &Stops, before: &[Stored]) -> bool {
     in_effect && (is_left || !is_live(run) || stops_some(stops))
 }
 
-/// The rounds of the leader.
+/// Runs the leader's control loops.
 pub(super) async fn lead(scheduler: &Scheduler) {
     let nothing = Seen {
         begun: Instant::now(),
@@ -206,7 +213,7 @@ pub(super) async fn lead(scheduler: &Scheduler) {
     );
 }
 
-/// Takes runs on, and tells what was seen of them.
+/// Reconciles runs and publishes each snapshot.
 async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
     let mut last = LastStops::none();
     let mut turns = Turns::default();
@@ -214,7 +221,8 @@ async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
     let mut has_seen = false;
     loop {
         let Some(seen) = turns.beside(scheduler.seen(&mut last)).await else {
-            // Something may be in effect, also of whoever led before: one look that fails does not put off the next.
+            // A fault may be in effect, possibly one of the previous leader, so a failed list does
+            // not delay the next.
             turns.beside(sleep(pause)).await;
             if !has_seen {
                 pause = pause.saturating_mul(2).min(ABSENT);
@@ -225,10 +233,12 @@ async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
         let seen = Arc::new(seen);
         tell.send_replace(Arc::clone(&seen));
         turns.begin(scheduler, &seen);
-        // The pause begins behind them: who asks to be looked at in a second is due at the next round.
+        // Start the pause after the reconciles, so that a run that requeues in one second is due in
+        // the next pass.
         drop(timeout(BUSY, turns.finish()).await);
         for uid in turns.forget(&seen) {
-            // Nobody takes it on any more, and nobody may have said yet that its end is stored.
+            // The run will not be reconciled again, and the write of its final status may be
+            // unacknowledged.
             if let Some(run) = seen.runs.iter().find(|it| it.uid() == uid) {
                 scheduler.catch_up(run);
             }
@@ -244,13 +254,14 @@ async fn see_to_runs(scheduler: &Scheduler, tell: &Sender<Arc<Seen>>) {
     }
 }
 
-/// Deals with ticks, and with what was left behind, by what was last seen of runs.
+/// Handles ticks and sweeps, based on the latest snapshot of the runs.
 async fn see_to_experiments(scheduler: &Scheduler, mut told: Receiver<Arc<Seen>>) {
     let mut due = Due::default();
     let mut swept: Option<Instant> = None;
     let mut over = told.borrow().begun;
     loop {
-        // A look that was begun before the last round was over may lack the runs that it has made.
+        // A snapshot that started before the previous pass ended may lack the runs which that pass
+        // created.
         let newer = told.wait_for(|seen| seen.begun > over);
         let newer = newer.await.map(|seen| Arc::clone(&seen));
         let Ok(seen) = newer else {
@@ -269,12 +280,13 @@ async fn see_to_experiments(scheduler: &Scheduler, mut told: Receiver<Arc<Seen>>
     }
 }
 
-/// The rounds of everybody: what runs is looked at, and ended where it must not go on.
+/// Runs the loop of every replica, which monitors active runs and stops those that must not
+/// continue.
 pub(super) async fn watch(scheduler: &Scheduler) {
     let mut last = LastStops::none();
     let mut before: Vec<Stored> = Vec::new();
     loop {
-        // Not all at the same time.
+        // Jitter, so that the replicas do not poll at the same time.
         sleep(BESIDE.mul_f64(0.75 + fastrand::f64() / 2.0)).await;
         let Some(seen) = scheduler.seen(&mut last).await else {
             continue;
@@ -284,7 +296,7 @@ pub(super) async fn watch(scheduler: &Scheduler) {
         let turns = runs.map(|run| async {
             let place = (run.namespace(), run.name());
             let turn = Box::pin(scheduler.turn(place, &seen.stops, Who::Any));
-            // What was not done now is done at the next round.
+            // The next pass retries whatever timed out.
             drop(timeout(TURN, turn).await);
         });
         tokio::join!(join_all(turns), scheduler.introduce(&seen));
@@ -293,7 +305,7 @@ pub(super) async fn watch(scheduler: &Scheduler) {
 }
 
 impl Scheduler {
-    /// Forgets what is remembered of a run that is over or gone.
+    /// Drops the in-memory state of a run that is over or deleted.
     fn forget(&self, uid: &str) {
         self.promises.forget(uid);
         self.unmade.forget(uid);
@@ -310,7 +322,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn stops_that_are_out_of_sight_for_too_long_are_not_known() {
         let mut last = LastStops::none();
-        let failed = || Err("no answer".to_owned());
+        let failed = || Err("timed out".to_owned());
         assert_eq!(last.now(failed()), None);
         assert_eq!(last.now(Ok(Vec::new())), Some(Ok(Vec::new())));
         assert_eq!(last.now(failed()), Some(Ok(Vec::new())));

@@ -1,5 +1,6 @@
-//! What a run does without a tool, judged as that. The object that stands for it in the ledger is of another kind, and says
-//! to others what they have to know; what policies and exemptions say is said to the run.
+//! Judges a native fault as what it actually does. Its stand-in in the ledger is an object of
+//! another kind, which only informs other verdicts. Policies and exemptions apply to the run
+//! itself.
 
 use jiff::Timestamp;
 
@@ -12,14 +13,14 @@ use crate::request::{Request, User};
 use crate::run::native;
 use crate::run::pin::Victim;
 
-/// What a run does by itself, and who asks for it.
+/// A native fault and the request that it is judged as.
 pub(super) struct Deed {
     experiment: Experiment,
     request: Request,
 }
 
 impl Deed {
-    /// What a run does to these; nothing where a tool does it.
+    /// Returns the run's native fault on `victims`, or `None` if a chaos tool injects the fault.
     pub(super) fn of(open: &Open, victims: &[Victim<'_>], account: &str) -> Option<Self> {
         let native = open.spec.native.as_ref()?;
         let run = &open.stored.object;
@@ -29,7 +30,7 @@ impl Deed {
         })
     }
 
-    /// The same to those that it is pinned to.
+    /// Returns the run's native fault on its pinned pods.
     pub(super) fn pinned(open: &Open, account: &str) -> Option<Self> {
         let pinned = open.run.status.pinned.iter().flatten();
         let victims = pinned.map(|it| Victim {
@@ -40,7 +41,7 @@ impl Deed {
         Self::of(open, &victims.collect::<Vec<_>>(), account)
     }
 
-    /// What is not kept by it.
+    /// Returns the policy violations of the fault.
     pub(super) fn violations(
         &self,
         cluster: (&Inventory, &PolicySet),

@@ -1,15 +1,16 @@
-//! When runs and experiments are looked at next.
+//! Tracks when runs and experiments are next reconciled.
 
 use std::collections::HashMap;
 
 use jiff::Timestamp;
 
-/// When something is to be looked at next: in which version it was seen, when that was, and when its time has come.
+/// State of the last reconcile, by UID: the version seen, the time, and the requeue time.
 #[derive(Default)]
 pub(super) struct Due(HashMap<String, (String, Timestamp, Option<Timestamp>)>);
 
 impl Due {
-    /// Whether it has changed, or its time has come. By a clock that was set back since then, that would come too late.
+    /// Whether the object has changed or its requeue time has come. Also true if the clock was set
+    /// back, since the requeue would otherwise come too late.
     pub(super) fn is(&self, uid: &str, version: &str, now: Timestamp) -> bool {
         self.0.get(uid).is_none_or(|(seen, at, wake)| {
             seen != version || now < *at || wake.is_some_and(|wake| wake <= now)
@@ -26,7 +27,7 @@ impl Due {
         self.0.insert(uid.to_owned(), next);
     }
 
-    /// Keeps those that are there. Whose else is forgotten is told.
+    /// Retains the UIDs for which `exists` is true, and returns the others.
     pub(super) fn keep(&mut self, there: impl Fn(&str) -> bool) -> Vec<String> {
         let gone = self.0.keys().filter(|uid| !there(uid)).cloned();
         let gone: Vec<String> = gone.collect();

@@ -1,5 +1,5 @@
-//! What a run asks for, done. Each may be done again without another effect, and what could hit somebody is done
-//! only while the run is stored as it was when that was asked for.
+//! Executes the effects that a run requests. Every effect is idempotent. An effect that injects a
+//! fault is executed only if the stored run is unchanged since the effect was decided.
 
 use serde_json::{Value, json};
 
@@ -14,11 +14,11 @@ use crate::run::spec::status::ChaosObject;
 use crate::run::state::FINALIZER;
 use crate::run::tool;
 
-/// The annotation of a run with the EmergencyStop that it has left.
+/// Annotation of a run with the name of the EmergencyStop that it created.
 const HALTED: &str = "firebreak.dev/halted-by";
 
 impl Scheduler {
-    /// Does what is asked for. What does not work is asked for again at the next look.
+    /// Executes an effect. If it fails, the next reconcile requests it again.
     pub(super) async fn carry_out(&self, open: &Open, effect: &Effect) {
         let done = Box::pin(self.done(open, effect)).await;
         if hits(effect) || *effect == Effect::Reserve {
@@ -26,11 +26,12 @@ impl Scheduler {
         }
         if let Err(failure) = done {
             let run = open.stored.object.reference();
-            tracing::warn!(%run, effect = name(effect), %failure, "not done yet");
+            tracing::warn!(%run, effect = name(effect), %failure, "failed to execute effect of ExperimentRun");
         }
     }
 
-    /// Remembers why nothing was reserved or injected, for the run to say so if that stays the last word.
+    /// Records why reserving or injecting failed, so that the run can report it if no later attempt
+    /// succeeds.
     fn note_try(&self, uid: &str, tried: &Result<(), Failure>) {
         match tried {
             Ok(()) => self.last_failure.forget(uid),
@@ -68,32 +69,32 @@ impl Scheduler {
             Effect::Halt { reason } => self.halt(open, reason).await,
             Effect::Tell { reason, message } => {
                 let told = (reason.as_str(), message.as_str());
-                // An answer that does not come must not put off the end of a fault.
+                // Do not wait for the Event: a request that hangs must not delay the end of a
+                // fault.
                 drop(self.tell(&open.stored.object, told));
                 Ok(())
             }
         }
     }
 
-    /// Nothing is permitted while a policy cannot be used, also where no webhook says so to what is done.
+    /// Fails while any policy is invalid. This also covers actions that no webhook would deny.
     fn may_hit(&self) -> Result<(), Failure> {
         let view = self.outlook.view((self.now)());
         match view.policies.broken().first() {
-            Some(broken) => Err(Failure::Silent(format!(
-                "a policy cannot be used: {broken}"
-            ))),
+            Some(broken) => Err(Failure::Silent(format!("a policy is invalid: {broken}"))),
             None => Ok(()),
         }
     }
 
-    /// Whether the run is stored as it was. Who stood still in between does nothing late.
+    /// Whether the stored run still has the same `resourceVersion`. This keeps a replica that
+    /// stalled from acting on an outdated decision.
     async fn is_still(&self, open: &Open) -> Result<bool, Failure> {
         let found = self.reach.get(open.stored.object.reference()).await?;
         let version = open.stored.version();
         Ok(found.is_some_and(|it| !version.is_empty() && stored_runs::version(&it) == version))
     }
 
-    /// Puts our finalizer on, or takes it off.
+    /// Adds or removes firebreak's finalizer.
     async fn hold(&self, open: &Open, on: bool) -> Result<(), Failure> {
         let it = open.stored.object.reference();
         let Some(found) = self.reach.get(it).await? else {
@@ -136,7 +137,7 @@ impl Scheduler {
         })
     }
 
-    /// Makes the chaos object. One of that name that is there is looked at next.
+    /// Creates the chaos object. If the name exists, the next reconcile observes that object.
     async fn create(&self, object: &ChaosObject) -> Result<(), Failure> {
         let made = Object::new(object.object.clone());
         let made = made.map_err(|error| Failure::Silent(error.to_string()))?;
@@ -147,7 +148,7 @@ impl Scheduler {
         }
     }
 
-    /// Tells its tool to end it, or deletes it where only that ends it.
+    /// Asks the chaos tool to end the fault, or deletes the object if only deletion ends it.
     async fn stop(&self, object: &ChaosObject) -> Result<(), Failure> {
         let Some(found) = self.found(object).await? else {
             return Ok(());
@@ -158,7 +159,7 @@ impl Scheduler {
         }
     }
 
-    /// Lets it go although its tool does not.
+    /// Forces the release of a chaos object that its tool still holds.
     async fn force(&self, object: &ChaosObject) -> Result<(), Failure> {
         let found = self.found(object).await?;
         match found.and_then(|it| Some((tool::force(&it)?, it))) {
@@ -167,13 +168,14 @@ impl Scheduler {
         }
     }
 
-    /// The chaos object of a run, unless another one has its place.
+    /// Gets the run's chaos object. Returns `None` if it is gone or was replaced by one with
+    /// another UID.
     async fn found(&self, object: &ChaosObject) -> Result<Option<Object>, Failure> {
         let found = self.reach.get(&reference(object)).await?;
         Ok(found.filter(|it| it.uid() == object.uid.as_deref()))
     }
 
-    /// Changes this instance of an object and no other.
+    /// Patches an object with a UID precondition.
     async fn change(&self, found: &Object, mut patch: Value) -> Result<(), Failure> {
         patch["metadata"]["uid"] = json!(found.uid());
         self.reach.patch(found.reference(), &patch).await
@@ -184,8 +186,9 @@ impl Scheduler {
         self.reach.delete(&reference(object), uid, None).await
     }
 
-    /// Makes an EmergencyStop for the database of a run, once: who has looked deletes it, also while the run is still open.
-    /// So the run tells whoever leads next that it was made.
+    /// Creates an EmergencyStop for the run's database, once. A user deletes it after
+    /// investigating, possibly while the run is still open, so an annotation on the run keeps the
+    /// next leader from recreating it.
     async fn halt(&self, open: &Open, reason: &str) -> Result<(), Failure> {
         let aimed = open.spec.aimed_at().cloned().map(|it| SubjectSpec {
             namespace: it.namespace.or(Some(open.run.namespace.clone())),
@@ -211,7 +214,7 @@ impl Scheduler {
         self.change(run, made).await
     }
 
-    /// Removes what bears the label of a run.
+    /// Deletes the leftover objects that have the run's label.
     async fn sweep_run(&self, open: &Open) -> Result<(), Failure> {
         for (it, uid) in self.left(open).await? {
             self.reach.delete(&it, &uid, None).await?;
@@ -219,7 +222,7 @@ impl Scheduler {
         Ok(())
     }
 
-    /// Has a run end itself, as its user would.
+    /// Sets `spec.abort` on a run, as a user would.
     pub(super) async fn abort(&self, (namespace, name): (&str, &str)) -> Result<(), Failure> {
         let it = own(stored_runs::RUN, (namespace, name));
         let patch = json!({"spec": {"abort": true}});
@@ -227,23 +230,24 @@ impl Scheduler {
     }
 }
 
-/// Whether it could hit somebody.
+/// Whether the effect injects a fault.
 fn hits(effect: &Effect) -> bool {
     matches!(effect, Effect::Create(_) | Effect::Apply)
 }
 
-/// What the stop of a run is called, by its name and uid. Runs of several namespaces, or of another day, may be called alike,
-/// and the stop of one stops nothing of the others.
+/// Returns the name of the EmergencyStop for a run. It includes part of the UID, because runs in
+/// other namespaces or on other days may have the same name, and the stop of one does not cover the
+/// others.
 fn stop_of((name, uid): (&str, &str)) -> String {
     let part = uid.split('-').next().unwrap_or_default();
     format!("{name}-{part}")
 }
 
-/// What is asked for, for the log.
+/// Returns the name of an effect for logging.
 fn name(effect: &Effect) -> &'static str {
     match effect {
-        Effect::Hold => "hold",
-        Effect::LetGo => "let go",
+        Effect::Hold => "add finalizer",
+        Effect::LetGo => "remove finalizer",
         Effect::BackUp(_) => "back up",
         Effect::Reserve => "reserve",
         Effect::Release => "release",
@@ -252,10 +256,10 @@ fn name(effect: &Effect) -> &'static str {
         Effect::Stop(_) => "stop",
         Effect::Delete(_) => "delete",
         Effect::Force(_) => "force",
-        Effect::PutBack(_) => "put back",
+        Effect::PutBack(_) => "revert",
         Effect::Sweep => "sweep",
         Effect::Halt { .. } => "halt",
-        Effect::Tell { .. } => "tell",
+        Effect::Tell { .. } => "emit event",
     }
 }
 

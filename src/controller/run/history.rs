@@ -1,4 +1,4 @@
-//! Runs that are over: how they ended, and which of them are kept.
+//! History of finished runs: counts consecutive failures and prunes old runs.
 
 use std::cmp::Reverse;
 
@@ -12,11 +12,11 @@ use crate::run::sanctioned::Sanctioned;
 use crate::run::spec::sanctioned::HistorySpec;
 use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord};
 
-/// How many are kept of either kind.
+/// Default number of passed runs, and of failed runs, to retain.
 const KEPT: u32 = 10;
 
-/// Reasons of an end that is no failure if the fault ends: somebody wanted it, or by when the database has to recover
-/// cannot be read any more.
+/// Abort reasons that are not a failure as long as the fault ends: the abort was intended, or the
+/// recovery deadline can no longer be read.
 const EXEMPT: [&str; 5] = [
     "Blackout",
     "EmergencyStop",
@@ -25,7 +25,7 @@ const EXEMPT: [&str; 5] = [
     "UserAbort",
 ];
 
-/// Reasons of an end that are nothing of the database's doing. Whether it recovered then tells of it all the same.
+/// Abort reasons that the database did not cause. Whether it recovered afterwards still counts.
 const BESIDE: [&str; 6] = [
     "Blind",
     "InjectionFailed",
@@ -35,7 +35,8 @@ const BESIDE: [&str; 6] = [
     "UnrelatedFailure",
 ];
 
-/// What an end says of what was tried. What was never injected says nothing.
+/// Effect of a finished run on the count of consecutive failures. A run that never injected is
+/// neutral.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Says {
     Good,
@@ -59,7 +60,7 @@ fn says(run: &Stored) -> Says {
     if is_bad { Says::Bad } else { Says::Nothing }
 }
 
-/// Whether the database was well in time when it was last seen. One that was never hurt is.
+/// Whether the database was healthy by the deadline when last observed. True if it was never hit.
 fn has_recovered(status: &ExperimentRunStatus) -> bool {
     status.recovery.as_ref().is_none_or(|it| {
         let good = it.first_good.map(|good| good.0);
@@ -67,7 +68,7 @@ fn has_recovered(status: &ExperimentRunStatus) -> bool {
     })
 }
 
-/// The runs since the experiment was last changed that say something of it, the newest first.
+/// Returns the finished runs of the current generation that are not neutral, newest first.
 fn telling<'r>(runs: &[&'r Stored], generation: Option<i64>) -> Vec<(&'r Stored, Says)> {
     let generation = generation.unwrap_or_default().to_string();
     let own = |run: &&'r Stored| {
@@ -78,17 +79,19 @@ fn telling<'r>(runs: &[&'r Stored], generation: Option<i64>) -> Vec<(&'r Stored,
     ends.filter(|(_, says)| *says != Says::Nothing).collect()
 }
 
-/// How many runs in a row failed since the experiment was last changed; the newest come first.
+/// Counts the consecutive failed runs since the experiment last changed. `runs` is ordered newest
+/// first.
 pub(super) fn failures(runs: &[&Stored], generation: Option<i64>) -> u32 {
     let telling = telling(runs, generation);
     let row = telling.iter().take_while(|(_, says)| *says == Says::Bad);
     u32::try_from(row.count()).unwrap_or(u32::MAX)
 }
 
-/// Those by which it is told whether so many in a row failed: without them an experiment that was stopped would go on.
+/// Returns the runs needed to determine whether `threshold` consecutive runs failed. Pruning them
+/// would let a stopped experiment resume.
 fn counted<'r>(runs: &[&'r Stored], generation: Option<i64>, enough: u32) -> Vec<&'r Stored> {
     let row = failures(runs, generation).min(enough);
-    // The one before them ends the row.
+    // Include the run that precedes the streak and so bounds it.
     let needed = if enough == 0 {
         0
     } else {
@@ -99,13 +102,13 @@ fn counted<'r>(runs: &[&'r Stored], generation: Option<i64>, enough: u32) -> Vec
     needed.map(|(run, _)| run).collect()
 }
 
-/// How the newest run ended that is over.
+/// Returns the outcome of the newest finished run.
 pub(super) fn last_outcome(runs: &[&Stored]) -> Option<OutcomeWord> {
     runs.iter().find(|run| run.is_over())?.status.outcome
 }
 
-/// Whether a run was applied from somewhere. Whoever applies that again makes the run again once it is gone, and with it its
-/// fault: Argo CD and Flux do so by themselves.
+/// Whether a run was created by a client-side or server-side apply. Once deleted, the next apply
+/// would recreate it and inject its fault again. Argo CD and Flux do so automatically.
 fn is_applied(run: &Stored) -> bool {
     let fields = run.object.root().get("metadata").get("managedFields");
     let managers = fields.items().unwrap_or_default();
@@ -113,7 +116,8 @@ fn is_applied(run: &Stored) -> bool {
     run.object.annotation(LAST_APPLIED).is_some() || operations.any(|it| it == Ok(Some("Apply")))
 }
 
-/// The runs that are not kept. A name is freed only once its tick was noted down as dealt with.
+/// Returns the runs beyond the history limits. A run's name is freed only after its tick has been
+/// recorded as handled.
 fn old<'r>(
     runs: &[&'r Stored],
     limits: &HistorySpec,
@@ -139,7 +143,7 @@ fn old<'r>(
 }
 
 impl Scheduler {
-    /// Deletes runs that are not kept.
+    /// Deletes the runs beyond the history limits.
     pub(super) async fn forget_old(
         &self,
         runs: &[&Stored],
@@ -153,7 +157,7 @@ impl Scheduler {
         for run in old.filter(|run| counted.iter().all(|it| it.uid() != run.uid())) {
             let it = run.object.reference();
             if let Err(failure) = self.reach.delete(it, run.uid(), None).await {
-                tracing::warn!(run = %it, %failure, "an old run was not deleted");
+                tracing::warn!(run = %it, %failure, "failed to delete old ExperimentRun");
             }
         }
     }

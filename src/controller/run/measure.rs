@@ -1,5 +1,5 @@
-//! What a run measured, from what its probes counted and from what the core saw of recovery. What nothing tells is
-//! absent: a figure that was not measured is no zero.
+//! Computes the resilience metrics of a run from its probe statistics and its observed recovery. A
+//! value that was not measured is absent, not zero.
 
 use std::time::Duration;
 
@@ -9,14 +9,14 @@ use crate::run::spec::recovery::ResilienceMetrics;
 use crate::run::spec::status::ExperimentRunStatus;
 use crate::telemetry::metrics::probes::Traffic;
 
-/// The figures of a run that is being closed.
+/// Returns the metrics of a run that is closing.
 pub(super) fn measured(
     status: &ExperimentRunStatus,
     traffic: &Traffic,
     (noticed, throughput_drop): (Option<Timestamp>, Option<f64>),
 ) -> ResilienceMetrics {
-    let asked = status.asked_at.map(|it| it.0);
-    let noticed = asked.zip(noticed).map(|(from, until)| {
+    let requested_at = status.asked_at.map(|it| it.0);
+    let noticed = requested_at.zip(noticed).map(|(from, until)| {
         let passed = Duration::try_from(until.duration_since(from));
         passed.unwrap_or_default().as_secs_f64()
     });
@@ -24,7 +24,7 @@ pub(super) fn measured(
     let asked = traffic.asked > 0;
     let written = traffic.write_downtime.is_some();
     let (lost, doubled) = (traffic.lost > 0, traffic.doubled > 0);
-    // That nothing is wrong is known only where rows could be looked at in the end.
+    // The absence of data loss is known only if the rows could be read back at the end.
     let is_known = |wrong: bool| written && (wrong || !traffic.unseen);
     let worst = status.worst.as_ref();
     ResilienceMetrics {
@@ -44,12 +44,12 @@ pub(super) fn measured(
     }
 }
 
-/// How long it could not be used: whichever of writes and answers stayed away for longer.
+/// Returns the longer of the write downtime and the response outage.
 fn downtime(traffic: &Traffic) -> Option<Duration> {
     traffic.write_downtime.max(traffic.outage)
 }
 
-/// The share of requests that were answered well, to the millionth.
+/// Returns the fraction of successful requests, to six decimal places.
 fn success(traffic: &Traffic) -> f64 {
     let good = traffic.asked.saturating_sub(traffic.failed);
     let millionths = good.saturating_mul(1_000_000) / traffic.asked.max(1);

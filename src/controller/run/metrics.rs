@@ -1,5 +1,5 @@
-//! What Prometheus is told of sanctioned experiments. What that is, is decided in `server::metrics`; here it is handed what
-//! there is, and what became of it.
+//! Prometheus metrics of sanctioned experiments. `telemetry::metrics` defines the series; this
+//! module passes it the current objects and their transitions.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,8 @@ use crate::telemetry::metrics::runs::{Change, counted, ticked};
 use crate::telemetry::metrics::{Family, Sample, Whose, gauges, metrics, zero_init};
 use crate::telemetry::traces;
 
-/// Counts what became of a run by this status, once that is stored, and tells it to whoever collects spans.
+/// Records the metrics and trace spans for a status transition of a run, after the status is
+/// stored.
 pub(super) fn count(run: &Stored, after: &ExperimentRunStatus) {
     let whose = kept(run).whose();
     let name = run.object.reference().to_string();
@@ -39,7 +40,7 @@ pub(super) fn count(run: &Stored, after: &ExperimentRunStatus) {
     metrics().tell(&counted(&change));
 }
 
-/// Counts what became of the ticks of an experiment, once its status is stored.
+/// Records the tick metrics of an experiment, after its status is stored.
 pub(super) fn count_ticks(
     experiment: &Object,
     before: &SanctionedExperimentStatus,
@@ -49,7 +50,7 @@ pub(super) fn count_ticks(
     metrics().tell(&ticked((&it.namespace, &it.name), before, after));
 }
 
-/// Tells what was left behind, by kind.
+/// Publishes the number of leftover objects, by kind.
 pub(super) fn orphans(left: &Left) {
     let one = |(kind, count): (&String, &u32)| Sample {
         family: Family::Orphans,
@@ -60,7 +61,7 @@ pub(super) fn orphans(left: &Left) {
     metrics().replace(&[Family::Orphans], &told);
 }
 
-/// Has everything counted from nothing on, on each replica: any of them may end a run.
+/// Initializes all counters to zero. Every replica does this, because any of them may end a run.
 pub(super) fn introduce(experiments: &[Object], seen: &Seen) {
     metrics().tell(&zero_init::of_all());
     let mut there = BTreeSet::new();
@@ -75,7 +76,7 @@ pub(super) fn introduce(experiments: &[Object], seen: &Seen) {
 }
 
 impl Scheduler {
-    /// Tells how everything stands.
+    /// Publishes the gauges of experiments, runs and EmergencyStops.
     pub(super) fn tell_standing(&self, experiments: &[Object], seen: &Seen) {
         let inventory = self.outlook.view((self.now)()).inventory;
         let experiments = experiments.iter().map(|it| stands(it, &inventory));
@@ -96,7 +97,7 @@ impl Scheduler {
         });
     }
 
-    /// Tells what the probes of a run say. One replica asks them.
+    /// Publishes the probe metrics of a run. Only the leader runs probes.
     pub(super) fn tell_probes(&self, open: &Open, seen: &Observed, who: Who) {
         if who == Who::Leader {
             let whose = kept(&open.stored).whose();
@@ -115,7 +116,7 @@ fn kept(run: &Stored) -> Kept<'_> {
     }
 }
 
-/// What the author of an experiment wrote, where that can be read.
+/// Returns the spec of an experiment, if it can be parsed.
 fn spec(object: &Object) -> Option<SanctionedExperimentSpec> {
     let spec = object.value().get("spec").cloned();
     serde_json::from_value(spec?).ok()

@@ -1,13 +1,13 @@
-//! Sanctioned experiments, carried out. The core (`schedule`) decides what is next; here it is looked at what it
-//! decides by (`look` and those it asks), and done what it asks for (`carry_out`), in an order in which nothing
-//! is done twice (`turn`).
+//! The ExperimentRun controller. The state machine in `crate::run` decides what happens next. This
+//! module gathers its inputs (`observe` and its helpers) and executes its `effects`, in an order
+//! that does nothing twice (`reconcile`).
 //!
-//! The leader makes runs of ticks and takes them on (`rounds`, `ticks`, `history`), and removes what runs have
-//! left that are no more (`sweep`). Every replica watches what runs, and may end it: any may stop, only the
-//! leader may start. A chaos object that says that it is a run's is admitted only while that run is injecting
-//! (`fence`).
+//! The leader creates runs from ticks and reconciles them (`control_loop`, `ticks`, `history`), and
+//! cleans up after runs that no longer exist (`sweep`). Every replica monitors active runs: any
+//! replica may stop a fault, but only the leader may start one. A chaos object that claims to
+//! belong to a run is admitted only while that run is injecting (the fence).
 
-// The rounds of a leader and of everybody: ticks become runs, and each run is taken on in turns.
+// Control loops of the leader and of all replicas: create runs from ticks, and reconcile each run.
 mod control_loop;
 mod due;
 mod ticks;
@@ -16,7 +16,7 @@ mod history;
 mod reconcile;
 mod sweep;
 
-// What a run depends on.
+// Inputs of the state machine.
 mod observe;
 mod sanction;
 mod stopped;
@@ -24,14 +24,14 @@ mod checks;
 mod skew;
 mod permitted;
 
-// Who is hit, and what is promised of them.
+// Target selection and reservations.
 mod choose;
 mod native;
 mod deed;
 mod reservation;
 mod refusals;
 
-// What is done, and what is told of it.
+// Effects, Events and metrics.
 mod effects;
 mod backups;
 mod backup_objects;
@@ -62,36 +62,36 @@ use refusals::Refusals;
 use reservation::Promises;
 use skew::Skew;
 
-/// Who takes a run on.
+/// Role in which a replica reconciles a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Who {
-    /// The leader, who may start and stop.
+    /// The leader, which may start and stop faults.
     Leader,
-    /// Any replica, which may only stop.
+    /// Any replica, which may only stop faults.
     Any,
 }
 
-/// Carries sanctioned experiments out.
+/// Controller that schedules and executes sanctioned experiments.
 pub struct Scheduler {
     reach: Reach,
     outlook: Arc<dyn Outlook>,
     promises: Promises,
-    /// Why no backup is made for a run.
+    /// Permanent error from requesting a backup, by run.
     unmade: Refusals,
-    /// Why the last try to reserve victims, or to inject a fault, came to nothing.
+    /// Error of the last attempt to reserve victims or inject a fault, by run.
     last_failure: Refusals,
-    /// What may be stored of runs.
+    /// Status writes whose outcome is unknown.
     unanswered: Unanswered,
     prober: Prober,
     now: Clock,
-    /// Who we are to the guard.
+    /// Username of firebreak's ServiceAccount, as the validating webhook sees it.
     account: String,
     skew: Skew,
-    /// What people were told, by the names of its Events.
+    /// Names of the Events that have been emitted.
     told: Arc<Mutex<BTreeSet<String>>>,
 }
 
-/// The probes that a leader asks, until it leads no longer: whoever leads then asks them anew.
+/// Drop guard that stops all probes when leadership ends. The next leader restarts them.
 struct Asking<'s>(&'s Prober);
 
 impl Drop for Asking<'_> {
@@ -100,22 +100,22 @@ impl Drop for Asking<'_> {
     }
 }
 
-/// The kinds of which backups are made before experiments, group and kind.
+/// Returns the group and kind of the backup objects that are created before runs.
 pub(crate) fn backup_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     backups::kinds()
 }
 
-/// Every sanctioned experiment there is.
+/// Lists all SanctionedExperiments.
 ///
 /// # Errors
-/// When they cannot be listed; what the API server said.
+/// Returns the API server's message if the list fails.
 pub async fn experiments(client: Client) -> Result<Vec<Object>, String> {
     let found = crate::k8s::stored_runs::all(&Reach::new(client), KIND).await;
     found.map_err(|failure| failure.to_string())
 }
 
 impl Scheduler {
-    /// One on this cluster, in this namespace of ours.
+    /// Creates the controller. `namespace` is the namespace in which firebreak runs.
     #[must_use]
     pub fn new(
         client: Client,
@@ -139,13 +139,13 @@ impl Scheduler {
         }
     }
 
-    /// Everything that only the leader does, until it is cancelled.
+    /// Runs the leader's control loops until cancelled.
     pub async fn lead(&self) {
         let _asking = Asking(&self.prober);
         control_loop::lead(self).await;
     }
 
-    /// What every replica does: it ends what must not go on.
+    /// Runs the loop that every replica runs, which stops faults that must not continue.
     pub async fn watch(&self) {
         control_loop::watch(self).await;
     }

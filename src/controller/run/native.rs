@@ -1,5 +1,5 @@
-//! What firebreak injects itself, as objects: the NetworkPolicy of a partition, the Job of a stress, and what
-//! has to be put back.
+//! Objects for native faults: the NetworkPolicy of a partition, the Job of a stress, and the undo
+//! entries for changes to existing objects.
 
 use std::collections::BTreeSet;
 
@@ -13,20 +13,20 @@ use crate::run::pin::{FENCE, For, MANAGED_BY, RUN, RUN_NAMESPACE, RUN_UID};
 use crate::run::spec::native::{DirectionWord, NativeSpec, PartitionSpec, StressSpec};
 use crate::run::spec::status::{UndoStatus, UndoWord};
 
-/// The labels by which some pods can be told from all others, one by one.
+/// Labels that can identify an individual pod.
 const OWN: [&str; 3] = [
     "statefulset.kubernetes.io/pod-name",
     "cnpg.io/instanceName",
     "apps.kubernetes.io/pod-index",
 ];
-/// For how many seconds longer than its load a Job may be there: its pods may have to wait for their image, and we end it.
-/// Without us it ends then.
+/// Seconds that a stress Job may live beyond its duration, since its pods may have to pull their
+/// image. firebreak normally ends the Job; this deadline ends it otherwise.
 const LATE: u64 = 180;
-/// The label in which each node has another value.
+/// Label that has a distinct value on each node.
 const HOST: &str = "kubernetes.io/hostname";
-/// The label by which a namespace says which pods it refuses, and the strictest of its values.
+/// Pod Security Admission label of a namespace, and its strictest level.
 const ENFORCED: (&str, &str) = ("pod-security.kubernetes.io/enforce", "restricted");
-/// The user who owns nothing.
+/// UID and GID of the user `nobody`.
 const NOBODY: u32 = 65534;
 
 fn refused(reason: Refusal, message: impl Into<String>) -> Refused {
@@ -36,7 +36,7 @@ fn refused(reason: Refusal, message: impl Into<String>) -> Refused {
     }
 }
 
-/// What a native experiment makes, if it makes anything.
+/// Builds the object that a native fault creates, if any.
 pub(super) fn object(
     native: &NativeSpec,
     members: &[&Member],
@@ -46,7 +46,7 @@ pub(super) fn object(
         (Some(partition), _) => policy(partition, members, (of, inventory))?,
         (None, Some(stress)) => {
             let job = job(stress, members, of)?;
-            // Elsewhere an image runs as it was made: not all work without root.
+            // In other namespaces the image runs as built, because some do not work without root.
             if is_restricted(inventory, of.namespace) {
                 restricted(job)
             } else {
@@ -68,8 +68,9 @@ fn metadata(of: For<'_>, namespace: &str) -> Value {
     })
 }
 
-/// A NetworkPolicy that selects these pods and nothing, and permits them nothing. It says that it is chaos, so
-/// that it is made only when the guard answers, and everybody's verdicts count it.
+/// Builds a NetworkPolicy that selects exactly these pods and allows them no traffic. It is
+/// labelled as chaos, so that it is created only if the validating webhook responds, and so that
+/// other verdicts count it.
 fn policy(
     partition: &PartitionSpec,
     members: &[&Member],
@@ -80,7 +81,7 @@ fn policy(
     let (Some(namespace), None) = (namespaces.next(), namespaces.next()) else {
         return Err(refused(
             Refusal::NotPinned,
-            "its targets are not in one namespace",
+            "the targets are not all in one namespace",
         ));
     };
     let (key, values) = selection(members, inventory)?;
@@ -102,7 +103,7 @@ fn policy(
     }))
 }
 
-/// A label, and its values of these pods, that no other pod beside them has.
+/// Finds a label, and its values on these pods, that no other pod in their namespace has.
 fn selection<'m>(
     members: &[&'m Member],
     inventory: &'m Inventory,
@@ -131,22 +132,24 @@ fn selection<'m>(
         let values = values.filter(|values| !values.is_empty() && !others(key, values))?;
         Some((key, values))
     });
-    let none =
-        "no label tells its targets from all other pods, so that a NetworkPolicy cannot name them";
+    let none = "no label distinguishes the targets from all other pods, so a NetworkPolicy cannot select them";
     found.ok_or_else(|| refused(Refusal::NotPinned, none))
 }
 
-/// A Job with a pod on the node of each target.
+/// Builds a Job with one pod on the node of each target.
 fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, Refused> {
     let nodes: BTreeSet<&str> = members.iter().map(|it| it.node.as_str()).collect();
     if nodes.contains("") || nodes.is_empty() {
-        return Err(refused(Refusal::NotPinned, "a target is on no node"));
+        return Err(refused(
+            Refusal::NotPinned,
+            "a target is not scheduled to a node",
+        ));
     }
     let pods = nodes.len();
     let labels = json!({RUN: of.name, RUN_UID: of.uid, MANAGED_BY.0: MANAGED_BY.1});
     let apart = json!([{"labelSelector": {"matchLabels": {RUN_UID: of.uid}},
         "topologyKey": HOST}]);
-    // One term a node: of its name a term takes one value.
+    // One term per node, because a `metadata.name` requirement accepts only one value.
     let named = |node: &&str| json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]});
     let there: Vec<Value> = nodes.iter().map(named).collect();
     let seconds = stress.duration.0.as_secs();
@@ -158,7 +161,7 @@ fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, R
             "template": {"metadata": {"labels": labels}, "spec": {
                 "restartPolicy": "Never",
                 "automountServiceAccountToken": false,
-                // Where the target may be, its load may be.
+                // Tolerate every taint, so that the stress pod can run wherever its target does.
                 "tolerations": [{"operator": "Exists"}],
                 "affinity": {
                     "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
@@ -176,7 +179,7 @@ fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, R
     }))
 }
 
-/// Whether a namespace takes only pods that say that they have no rights.
+/// Whether a namespace enforces the `restricted` Pod Security Standard.
 fn is_restricted(inventory: &Inventory, namespace: &str) -> bool {
     let (label, strictest) = ENFORCED;
     let found = inventory.namespace(namespace);
@@ -184,7 +187,7 @@ fn is_restricted(inventory: &Inventory, namespace: &str) -> bool {
     level.is_some_and(|it| it == strictest)
 }
 
-/// A Job whose pods run as nobody, and say so.
+/// Makes the pods of a Job run as `nobody`, as the `restricted` standard requires a non-root user.
 fn restricted(mut job: Value) -> Value {
     if let Some(pod) = job.pointer_mut("/spec/template/spec") {
         pod["securityContext"] = json!({
@@ -192,14 +195,16 @@ fn restricted(mut job: Value) -> Value {
             "seccompProfile": {"type": "RuntimeDefault"},
         });
     }
-    // Nobody may write to the root, where most images begin, and stress-ng ends where it cannot.
+    // The user `nobody` cannot write to `/`, the working directory of most images, and stress-ng
+    // exits if it cannot write there.
     if let Some(container) = job.pointer_mut("/spec/template/spec/containers/0") {
         container["workingDir"] = json!("/tmp");
     }
     job
 }
 
-/// What a native experiment changes, as it was before, in the order in which it is changed.
+/// Returns the undo entries for what a native fault changes, in the order in which the changes are
+/// applied.
 pub(super) fn undo(
     native: &NativeSpec,
     members: &[&Member],
@@ -213,7 +218,10 @@ pub(super) fn undo(
     }
     let nodes: BTreeSet<&str> = members.iter().map(|it| it.node.as_str()).collect();
     if nodes.contains("") {
-        return Err(refused(Refusal::NotPinned, "a target is on no node"));
+        return Err(refused(
+            Refusal::NotPinned,
+            "a target is not scheduled to a node",
+        ));
     }
     let uncordon = |node: &str| of_core(UndoWord::Uncordon, "Node", ("", node));
     Ok(nodes.into_iter().map(uncordon).collect())
@@ -234,10 +242,12 @@ fn of_core(what: UndoWord, kind: &str, (namespace, name): (&str, &str)) -> UndoS
 fn scaled(members: &[&Member], group: &Group) -> Result<Vec<UndoStatus>, Refused> {
     let known = group.api_group == "apps" && ["Deployment", "StatefulSet"].contains(&&*group.kind);
     if !known {
-        let message = format!("{group} is no StatefulSet or Deployment that could be scaled");
+        let message =
+            format!("{group} cannot be scaled: only StatefulSets and Deployments are supported");
         return Err(refused(Refusal::NotScalable, message));
     }
-    // The last of a StatefulSet go. Those of a Deployment have to be told from the others.
+    // A StatefulSet removes its highest ordinals. The targets in a Deployment need a deletion cost
+    // to be removed first.
     let ranked = members.iter().filter(|_| group.kind == "Deployment");
     let rank = |it: &&Member| of_core(UndoWord::Rank, "Pod", (&it.namespace, &it.name));
     let mut undo: Vec<UndoStatus> = ranked.map(rank).collect();
@@ -253,8 +263,8 @@ fn scaled(members: &[&Member], group: &Group) -> Result<Vec<UndoStatus>, Refused
     Ok(undo)
 }
 
-/// In the words of a tool that everybody's verdicts understand: how what is done without an object stands in
-/// the ledger. Its targets count as down.
+/// Builds the PodChaos that represents a native fault in the ledger, in a form that every verdict
+/// understands. Its targets count as down.
 pub(super) fn stand_in(of: For<'_>, members: &[(&str, &str)], seconds: u64) -> Option<Object> {
     let mut names = serde_json::Map::new();
     for (namespace, name) in members {
@@ -353,7 +363,7 @@ mod tests {
         assert_eq!(made.value().pointer(limits), Some(&json!("1")));
     }
 
-    /// Pod Security refuses its pods otherwise, and nothing would ever be under load.
+    /// Otherwise Pod Security Admission rejects the pods and no load is ever applied.
     #[test]
     fn a_stress_runs_as_nobody_where_the_namespace_takes_no_other_pods() {
         let stress = native(json!({"stress": {"duration": "60s", "image": "stress:1",

@@ -1,4 +1,5 @@
-//! What there is to be seen for a run, all of it at one instant. What cannot be seen says so.
+//! Gathers the inputs of the state machine for one run at one point in time. Inputs that cannot be
+//! observed are marked as unavailable.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -28,7 +29,7 @@ use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
 use crate::run::spec::status::{PhaseWord, UndoWord};
 use crate::run::tool;
 
-/// The kinds of what a run makes beside its chaos object, and of what is made for that.
+/// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
 pub(super) const MADE: [(&str, &str, &str); 3] = [
     ("networking.k8s.io", "v1", "NetworkPolicy"),
     ("batch", "v1", "Job"),
@@ -36,7 +37,7 @@ pub(super) const MADE: [(&str, &str, &str); 3] = [
 ];
 
 impl Scheduler {
-    /// Looks at everything that a run depends on.
+    /// Observes everything that a run depends on.
     pub(super) async fn look(&self, open: &Open, stops: &Stops, who: Who) -> Observed {
         let now = (self.now)();
         let phase = open.run.status.phase;
@@ -78,7 +79,7 @@ impl Scheduler {
         }
     }
 
-    /// What is known of backups. One that was refused for good will never be there.
+    /// Observes the backup. One whose request was permanently rejected counts as failed.
     async fn backup(&self, open: &Open, of: (Option<&Group>, &Beside)) -> Backup {
         let found = backups::look(&self.reach, open, of).await;
         let refused = self.unmade.of(&open.run.uid);
@@ -88,7 +89,7 @@ impl Scheduler {
         }
     }
 
-    /// Adds how often the spec of a database was changed, when that is compared.
+    /// Adds the `metadata.generation` of the database in the phases that compare it.
     fn with_generation(
         &self,
         subject: Sight<Subject>,
@@ -105,7 +106,7 @@ impl Scheduler {
         }
     }
 
-    /// The chaos object as it is stored.
+    /// Observes the run's chaos object.
     async fn object(&self, open: &Open) -> Sight<Option<Sighting>> {
         let Some(made) = &open.run.status.chaos_object else {
             return Sight::Seen(None);
@@ -122,7 +123,8 @@ impl Scheduler {
         }
     }
 
-    /// Whether its tool has begun it a second time, as long as that matters. Who is told nothing asks again soon.
+    /// Whether the chaos tool has started the fault a second time, while injecting or active. A
+    /// failed list returns false, and the next reconcile checks again.
     async fn is_begun_again(&self, open: &Open, object: &Object) -> bool {
         let live = [PhaseWord::Injecting, PhaseWord::Active].contains(&open.run.status.phase);
         let Some(label) = tool::jobs(object).filter(|_| live) else {
@@ -137,7 +139,7 @@ impl Scheduler {
         let ended = open.run.status.phase >= PhaseWord::Reverting;
         let looks = open.run.status.undo.iter().map(|undo| async move {
             if undo.what == UndoWord::Rank && !ended {
-                // Nobody asks before it is to be as before.
+                // The deletion cost does not matter until the run reverts.
                 return Sight::Seen(false);
             }
             match changes::is_back(&self.reach, (undo, &open.run.uid), ended).await {
@@ -148,7 +150,8 @@ impl Scheduler {
         join_all(looks).await
     }
 
-    /// Whether anything bears the label of a run that is not its chaos object, while the run is being ended.
+    /// Whether any object other than the chaos object still has the run's label. Checked only while
+    /// reverting.
     async fn leftovers(&self, open: &Open) -> Sight<bool> {
         if open.run.status.phase != PhaseWord::Reverting {
             return Sight::Seen(false);
@@ -159,7 +162,7 @@ impl Scheduler {
         }
     }
 
-    /// What that is, each with its uid.
+    /// Lists the leftover objects of a run, with their UIDs.
     pub(super) async fn left(&self, open: &Open) -> Result<Vec<(ObjectRef, String)>, Failure> {
         let label = format!("{RUN_UID}={}", open.run.uid);
         let made = open.run.status.chaos_object.as_ref().map(reference);
@@ -189,7 +192,7 @@ impl Scheduler {
         Ok(left)
     }
 
-    /// The window of a policy that keeps it from running, or what runs from going on.
+    /// Returns the closed policy window that keeps the run from starting or continuing.
     fn closed(&self, open: &Open, view: &View, group: GroupId) -> Option<Closed> {
         let starting = open.run.status.phase < PhaseWord::Injecting;
         let lasts = if starting {
@@ -215,7 +218,7 @@ impl Scheduler {
         })
     }
 
-    /// What its probes answer. One replica asks them.
+    /// Returns the results of the run's probes. Only the leader runs probes.
     async fn probes(&self, open: &Open, subject: &Sight<Subject>, who: Who) -> Vec<Answers> {
         if who == Who::Any {
             return Vec::new();
@@ -259,8 +262,9 @@ impl Scheduler {
     }
 }
 
-/// The members, as probes choose among them. Where it was told who the primary is, and is not now, each may be the next one
-/// and none is: whoever asks the primary is answered by nobody, and whoever asks a replica by any that is ready.
+/// Returns the members that probes choose from. If the primary was known earlier and is not now,
+/// any member may become the next one but none counts as primary: a probe of the primary has no
+/// target, and a probe of a replica may use any ready member.
 fn to_be_asked(subject: &Subject, was_told: bool) -> Vec<Member> {
     let headless = was_told && !subject.has_primary;
     let members = subject.members.iter().cloned();
@@ -271,7 +275,7 @@ fn to_be_asked(subject: &Subject, was_told: bool) -> Vec<Member> {
     members.map(member).collect()
 }
 
-/// Where the fault is in a phase.
+/// Returns whether a phase is before, during or after the fault.
 fn stage(phase: PhaseWord) -> Stage {
     match phase {
         PhaseWord::Pending | PhaseWord::Preflight | PhaseWord::BackingUp | PhaseWord::Reserving => {
@@ -284,11 +288,12 @@ fn stage(phase: PhaseWord) -> Stage {
     }
 }
 
-/// The probes and circuit breakers of the phase that a run is in. What ends a run is asked from its beginning: nothing
-/// is injected where it would end at once, and what it says before is what it is compared with.
+/// Returns the probes and circuit breakers for the run's phase. Those that can abort a run are
+/// evaluated from pre-flight on, so that no fault is injected only to be aborted at once, and so
+/// that they have a baseline.
 ///
-/// Nothing where nobody has to know what they say. While recovery is awaited that is never so: what was written has to be
-/// there, whether anything else is asked or not.
+/// Returns `None` in phases that need no results. `Verifying` always returns `Some`, because
+/// written rows must be read back even if there are no recovery probes.
 fn probes_of(open: &Open) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
     let spec = &open.spec;
     let (safety, breakers) = (&spec.safety.probes, &spec.safety.circuit_breakers);
@@ -312,9 +317,9 @@ fn probes_of(open: &Open) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
     })
 }
 
-/// Nothing was looked at.
+/// Returns an observation in which every input is unavailable.
 fn nothing() -> Observed {
-    let why = || "it was not looked at".to_owned();
+    let why = || "not observed".to_owned();
     Observed {
         stopped: None,
         closed: None,
@@ -354,7 +359,7 @@ mod tests {
             to_be_asked(&subject, was_told)[0].primary
         };
         assert!(primary(true, true) && !primary(false, true));
-        // Of some databases nothing ever tells, and any member may be meant.
+        // Some databases never report their primary, and then any member may be used.
         assert!(primary(false, false));
     }
 
@@ -374,7 +379,7 @@ mod tests {
             probes_of(&open).map(|(probes, _)| probes.len())
         };
         assert_eq!(["Preflight", "Active"].map(asked), [Some(1), Some(1)]);
-        // Who writes says so beside those that are named.
+        // Write probes are verified in addition to the listed probes.
         assert_eq!(asked("Verifying"), Some(0));
         assert_eq!(["Pending", "Reverting", "Closing"].map(asked), [None; 3]);
     }

@@ -1,4 +1,4 @@
-//! What the policies say to a fault that is in effect, once they are others than those that permitted it.
+//! Judges a fault in effect again after the policies that allowed it have changed.
 
 use std::borrow::Cow;
 
@@ -14,7 +14,8 @@ use crate::policy::{Enforcement, PolicySet, Reason};
 use crate::request::{Request, User};
 use crate::run::spec::status::PhaseWord;
 
-/// What the fault itself brings about, or time alone. Windows say by themselves whether they end what runs.
+/// Violations that the fault itself, or the passing of time, can cause. Each window specifies
+/// separately whether it ends running faults.
 const PASSING: [Reason; 8] = [
     Reason::DatabaseUnhealthy,
     Reason::ReplicationLagExceeded,
@@ -26,13 +27,14 @@ const PASSING: [Reason; 8] = [
     Reason::Blackout,
 ];
 
-/// Which policies these are, in the words of a status.
+/// Returns the hash that identifies a policy set in the status of a run.
 pub(super) fn edition(policies: &PolicySet) -> String {
     format!("{:016x}", policies.edition())
 }
 
-/// Why what a run does is denied now; a sentence. Nothing where that may have been so when it was permitted, and
-/// nothing while the policies or the cluster are not known.
+/// Returns a message if the current policies deny the run's fault. Returns `None` if the violation
+/// may already have existed when the fault was allowed, and while the policies or the inventory are
+/// unavailable.
 pub(super) fn forbidden(open: &Open, view: &View, account: &str, now: Timestamp) -> Option<String> {
     let status = &open.run.status;
     let live = [PhaseWord::Injecting, PhaseWord::Active].contains(&status.phase);
@@ -40,7 +42,8 @@ pub(super) fn forbidden(open: &Open, view: &View, account: &str, now: Timestamp)
     if !live || *before == edition(&view.policies) || !view.policies.broken().is_empty() {
         return None;
     }
-    // What firebreak does itself stands for a chaos object, and what it has made for that is not counted beside it.
+    // A native fault is judged through its stand-in, so the object created for it must not be
+    // counted a second time.
     let made = status.chaos_object.as_ref();
     let made = made.and_then(|it| Object::new(it.object.clone()).ok());
     let whole = Cow::Borrowed(&*view.inventory);
@@ -57,11 +60,12 @@ pub(super) fn forbidden(open: &Open, view: &View, account: &str, now: Timestamp)
             denying.find(|it| !it.reason.needs_no_policy() && !PASSING.contains(&it.reason))?;
         let (policy, word) = (&changed.policy, changed.word());
         Some(format!(
-            "policy {policy} denies it now: {word}, {}",
+            "policy {policy} now denies the fault: {word}, {}",
             changed.message
         ))
     };
-    // An exemption has to last as long as the fault, whose end has stayed where it was when it was begun.
+    // Judge at the injection time too: an exemption must last as long as the fault, whose end was
+    // fixed when it started.
     denied(status.asked_at.map_or(now, |it| it.0))?;
     denied(now)
 }

@@ -1,6 +1,12 @@
-//! One turn of a run, in the order that makes it safe: it is read as it is stored now, what it depends on is looked
-//! at, the core decides, that is stored in the version that was read, and only then anything is done. Who finds
-//! that somebody else has stored something begins anew. Only the end of a fault does not wait for ever to be stored.
+//! Reconciles one ExperimentRun. The order makes it safe:
+//!
+//! 1. get the run from the API server,
+//! 2. observe its target, probes and chaos object,
+//! 3. compute the next status with `advance`,
+//! 4. write the status with a `resourceVersion` precondition; on a conflict, start over,
+//! 5. only then execute the effects.
+//!
+//! The one exception is ending a fault, which does not wait indefinitely for the status write.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -25,20 +31,21 @@ use crate::run::sanctioned::{KIND, Sanctioned};
 use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
 use crate::run::{Step, advance};
 
-/// The phases in which something may be in effect, so that every replica looks whether it must not go on.
+/// Phases in which a fault may be in effect. Every replica checks whether a run in one of them must
+/// stop.
 pub(super) const IN_EFFECT: [PhaseWord; 3] = [
     PhaseWord::Injecting,
     PhaseWord::Active,
     PhaseWord::Reverting,
 ];
 
-/// When a run is to be looked at again, none where it is over or gone; and in which version it is now.
+/// Requeue time of a run (`None` if it is over or deleted) and its current `resourceVersion`.
 pub(super) type Turned = (Option<Timestamp>, String);
 
-/// Runs whose next status was to be stored when nobody answered: what each was, and that status, by uid.
+/// The run before an unacknowledged write, and the status that was sent, by UID.
 type Asked = BTreeMap<String, (Stored, ExperimentRunStatus)>;
 
-/// The same, for whoever looks next whether it is stored.
+/// Status writes with an unknown outcome. A later reconcile checks whether they were stored.
 #[derive(Default)]
 pub(super) struct Unanswered(Mutex<Asked>);
 
@@ -47,7 +54,8 @@ impl Unanswered {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// What was asked of a run whose status has been stored since. While it has not, that may still come.
+    /// Removes and returns the pending write of a run whose stored status has changed since. While
+    /// the status is unchanged, the write may still land.
     fn of(&self, stored: &Stored) -> Option<(Stored, ExperimentRunStatus)> {
         let mut all = self.all();
         let (before, _) = all.get(stored.uid())?;
@@ -57,8 +65,9 @@ impl Unanswered {
         all.remove(stored.uid())
     }
 
-    /// The end of a fault that was to be stored, and is not. Of one that was over nothing is kept: how long its database took
-    /// to recover nobody has seen meanwhile.
+    /// Returns the pending status that ends a fault early, if it has not been stored. A fault that
+    /// ended normally is not replayed, because the recovery of its database was not observed in the
+    /// meantime.
     fn end_of(&self, stored: &Stored) -> Option<ExperimentRunStatus> {
         let all = self.all();
         let (before, after) = all.get(stored.uid())?;
@@ -73,13 +82,14 @@ impl Unanswered {
 }
 
 impl Scheduler {
-    /// Takes a run on by one step. Who does not lead only ends what must not go on.
+    /// Advances a run by one step. A replica that is not the leader only ends faults that must not
+    /// continue.
     pub(super) async fn turn(&self, place: (&str, &str), stops: &Stops, who: Who) -> Turned {
         match Box::pin(self.try_turn(place, stops, who)).await {
             Ok(turned) => turned,
             Err(failure) => {
                 let (namespace, name) = place;
-                tracing::warn!(namespace, name, %failure, "a run was not taken on");
+                tracing::warn!(namespace, name, %failure, "failed to reconcile ExperimentRun");
                 (Some((self.now)()), String::new())
             }
         }
@@ -133,8 +143,8 @@ impl Scheduler {
         Ok((step.wake, version))
     }
 
-    /// What a run does next. Once it was decided that its fault ends early, that stays so until it is stored: what has shown why
-    /// may be gone with the fault.
+    /// Computes the next step. A decision to end a fault early holds until it is stored, because
+    /// the evidence for it may disappear with the fault.
     fn decide(&self, open: &Open, seen: &Observed) -> Step {
         let now = (self.now)();
         match self.unanswered.end_of(&open.stored) {
@@ -147,7 +157,7 @@ impl Scheduler {
         }
     }
 
-    /// Adds to a run that begins to close what it measured.
+    /// Adds the resilience metrics to a run that enters `Closing`.
     fn measure(&self, open: &Open, step: &mut Step) {
         let before = open.run.status.phase;
         let closes = step.status.phase == PhaseWord::Closing && before != PhaseWord::Closing;
@@ -157,7 +167,7 @@ impl Scheduler {
         let uid = &open.run.uid;
         let since = step.status.asked_at.map(|it| it.0);
         let failed = since.and_then(|since| self.prober.first_failed(uid, since));
-        // Pods that were hit showed that it was in effect.
+        // With pod evidence, the fault was detected when its pods were seen to be hit.
         let by_pods = open.run.plan.evidence == Evidence::Pods;
         let shown = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
         let noticed = failed.into_iter().chain(shown).min();
@@ -166,9 +176,11 @@ impl Scheduler {
         step.status.metrics = Some(measured(&step.status, &traffic, (noticed, drop)));
     }
 
-    /// Stores what is next; whether nobody else has stored something. Where nothing could be stored for a while, as in a store
-    /// that is full, a fault that is to end ends all the same: what removes it may work. Only what was seen to be in effect,
-    /// for before that what is gone would be made again.
+    /// Stores the next status. Returns false on a conflict.
+    ///
+    /// If writes have been failing for a while, for example because etcd is full, a fault that
+    /// should end is ended anyway, since deletions may still work. This applies only once the fault
+    /// was observed in effect; before that, a deleted chaos object would be created again.
     async fn store_or_end(
         &self,
         open: &mut Open,
@@ -188,7 +200,7 @@ impl Scheduler {
         stored
     }
 
-    /// Stores what is next, in the version that was read; whether nobody else has stored something.
+    /// Stores the next status with a `resourceVersion` precondition. Returns false on a conflict.
     async fn store(&self, open: &mut Open, step: &Step) -> Result<bool, Failure> {
         if step.status == open.run.status {
             return Ok(true);
@@ -203,8 +215,8 @@ impl Scheduler {
         Ok(true)
     }
 
-    /// Writes what a run is next, and tells that; the run as it is stored then, or nothing where somebody else has stored
-    /// something.
+    /// Writes the status and reports the transition. Returns the stored run, or `None` on a
+    /// conflict.
     async fn write(
         &self,
         stored: &Stored,
@@ -219,7 +231,7 @@ impl Scheduler {
             }
             Err(other) if other.is_conflict() => Ok(None),
             Err(other) => {
-                // It may be stored all the same.
+                // The write may have succeeded anyway.
                 let asked = (stored.clone(), after.clone());
                 self.unanswered.all().insert(stored.uid().to_owned(), asked);
                 Err(other)
@@ -227,23 +239,23 @@ impl Scheduler {
         }
     }
 
-    /// Does what follows from a status that was stored although nobody had said so.
+    /// Reports the transition of an unacknowledged write that turns out to have been stored.
     pub(super) fn catch_up(&self, stored: &Stored) {
         let asked = self.unanswered.of(stored);
-        // Whoever else stores something enters a phase at another instant.
+        // Another writer would have entered the phase at a different time.
         let of = |it: &ExperimentRunStatus| (it.epoch, it.phase, it.since);
         if let Some((before, after)) = asked.filter(|it| of(&it.1) == of(&stored.status)) {
             self.went_on(&before, &after);
         }
     }
 
-    /// Tells that a run has another status now, and has its probes know.
+    /// Logs and records a status transition, and notifies the run's probes.
     fn went_on(&self, run: &Stored, after: &ExperimentRunStatus) {
         told(run, after);
         count(run, after);
         match (run.status.phase, after.phase) {
             (PhaseWord::Injecting, PhaseWord::Active) => self.prober.hurry(run.uid()),
-            // What failed during the fault says nothing of recovery.
+            // Probe failures during the fault say nothing about recovery.
             (before, PhaseWord::Verifying) if before != PhaseWord::Verifying => {
                 self.prober.anew(run.uid());
             }
@@ -251,15 +263,15 @@ impl Scheduler {
         }
     }
 
-    /// Writes into a run that somebody made what it is to do, so that it stays what it was when it was made.
-    /// When to look at it again.
+    /// Copies the experiment's spec into a run that a user created, so that later edits to the
+    /// experiment do not affect it. Returns the requeue time.
     async fn freeze(&self, stored: &Stored) -> Result<Option<Timestamp>, Failure> {
         let name = stored.spec.experiment.as_str();
         let found = own(KIND, (stored.namespace(), name));
         let found = self.reach.get(&found).await?;
         let view = self.outlook.view((self.now)());
         let sanctioned = match found {
-            None => Err(format!("there is no {KIND} {name:?} in {GROUP}")),
+            None => Err(format!("{KIND}.{GROUP} {name:?} not found")),
             Some(found) => compile(&found, view.inventory.surroundings()),
         };
         let patch = match sanctioned {
@@ -272,7 +284,7 @@ impl Scheduler {
         }
     }
 
-    /// Closes a run that cannot be begun. When to look at it again.
+    /// Closes a run that cannot start. Returns the requeue time.
     async fn refuse(&self, stored: &Stored, why: &str) -> Result<Option<Timestamp>, Failure> {
         let after = ExperimentRunStatus {
             phase: PhaseWord::Closed,
@@ -287,14 +299,14 @@ impl Scheduler {
     }
 }
 
-/// Whether the last look at a fault that was stored is so long ago that the next ones could not be.
+/// Whether the last stored observation of a fault is so old that later writes must have failed.
 fn is_long_ago(open: &Open, now: Timestamp) -> bool {
     let watch = open.run.status.watch.as_ref();
     let last = watch.and_then(|it| it.last_sample);
     last.is_none_or(|last| now.duration_since(last.0).unsigned_abs() > open.run.plan.blind)
 }
 
-/// What a run gets of its experiment as that is now.
+/// Returns the patch that freezes the current spec of the experiment in a run.
 fn frozen(stored: &Stored, sanctioned: &Sanctioned) -> Result<Value, Failure> {
     let spec = serde_json::to_value(&sanctioned.spec);
     let spec = spec.map_err(|error| Failure::Silent(error.to_string()))?;
@@ -317,7 +329,7 @@ fn told(run: &Stored, after: &ExperimentRunStatus) {
     }
     let run = run.object.reference();
     let reason = after.reason.as_deref().unwrap_or_default();
-    tracing::info!(%run, ?before, after = ?after.phase, outcome = ?after.outcome, reason, "a run went on");
+    tracing::info!(%run, ?before, after = ?after.phase, outcome = ?after.outcome, reason, "ExperimentRun changed phase");
 }
 
 fn value(status: &ExperimentRunStatus) -> Result<Value, Failure> {

@@ -1,10 +1,10 @@
-//! What was refused to runs: for good, so that it is not asked for again until their time is over, or the last time that it
-//! was tried, so that they can say why.
+//! Errors remembered per run: permanent ones, so that the request is not retried until the run
+//! times out, and the latest one, so that the run can report it.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-/// Why something was refused, by the uid of the run that asked for it. Whoever leads next asks once more.
+/// Error messages by run UID. Held in memory, so the next leader tries once more.
 #[derive(Default)]
 pub(super) struct Refusals(Mutex<BTreeMap<String, String>>);
 

@@ -1,5 +1,5 @@
-//! Pods that firebreak removes by itself. Each is removed as the instance that it was, so that doing it twice is doing it
-//! once.
+//! Deletes or evicts pods for native faults. Every request has a UID precondition, which makes it
+//! idempotent.
 
 use futures::future::{join_all, try_join_all};
 use kube::Api;
@@ -13,14 +13,14 @@ use crate::run::observed::{Member, Refusal, Refused};
 use crate::run::spec::native::{NativeSpec, RemovalWord};
 use crate::run::spec::status::PinnedPod;
 
-/// How pods are removed by what firebreak does itself; none where they stay.
+/// Returns how a native fault removes pods, or `None` if it removes none.
 fn how(native: &NativeSpec) -> Option<RemovalWord> {
     let drains = native.drain.as_ref().is_some_and(|it| it.evict);
     let deletes = native.pod_delete.as_ref().map(|it| it.how);
     deletes.or(drains.then_some(RemovalWord::Evict))
 }
 
-/// Removes the targets of a run, where that is what it does.
+/// Removes the pinned pods of a run whose fault removes pods.
 pub(super) async fn remove(reach: &Reach, open: &Open) -> Result<(), Failure> {
     let native = open.spec.native.as_ref();
     let Some(how) = native.and_then(how) else {
@@ -31,7 +31,7 @@ pub(super) async fn remove(reach: &Reach, open: &Open) -> Result<(), Failure> {
     let pinned = open.run.status.pinned.as_deref().unwrap_or_default();
     for some in pinned.chunks(AT_ONCE) {
         let removals = some.iter().map(|pod| remove_one(reach, pod, (how, grace)));
-        // One that is refused keeps no other from being done.
+        // One rejected request does not cancel the others in its batch.
         let removed = join_all(removals).await.into_iter();
         removed.collect::<Result<(), Failure>>()?;
     }
@@ -52,7 +52,8 @@ async fn remove_one(
     }
 }
 
-/// Whether the removal of these pods would be let through, by the rights of our account and by whoever guards pods.
+/// Dry-runs the removal of these pods, which checks firebreak's RBAC permissions and everything
+/// that protects the pods.
 pub(super) async fn tried(
     reach: &Reach,
     native: &NativeSpec,
@@ -81,7 +82,7 @@ async fn try_one(reach: &Reach, member: &Member, how: RemovalWord) -> Result<(),
         }
     };
     tried.map_err(|failure| {
-        // That is how a budget refuses.
+        // A PodDisruptionBudget rejects an eviction with 429.
         if failure.has(429) {
             let (reason, message) = (Refusal::Denied, failure.to_string());
             Refused { reason, message }
@@ -91,7 +92,8 @@ async fn try_one(reach: &Reach, member: &Member, how: RemovalWord) -> Result<(),
     })
 }
 
-/// Evicts this instance of a pod, as its budget permits. That it is gone already is as good.
+/// Evicts this instance of a pod, subject to its PodDisruptionBudget. Succeeds if the pod is
+/// already gone.
 async fn evict(reach: &Reach, pod: &PinnedPod, grace: Option<u32>) -> Result<(), Failure> {
     let options = options(&pod.uid, grace);
     match ask_to_evict(reach, (&pod.namespace, &pod.name), &options, false).await {
@@ -100,13 +102,13 @@ async fn evict(reach: &Reach, pod: &PinnedPod, grace: Option<u32>) -> Result<(),
     }
 }
 
-/// By which only this instance of a pod is deleted, within this many seconds.
+/// Returns `DeleteOptions` with a UID precondition and a grace period in seconds.
 fn options(uid: &str, grace: Option<u32>) -> Value {
     json!({"gracePeriodSeconds": grace, "preconditions": {"uid": uid}})
 }
 
-/// Asks for an eviction. The client's own way to do so calls these options by a name that the API server does not know, and
-/// whoever has taken the place of the pod would be evicted too.
+/// Posts an Eviction. The eviction helper of `kube` serializes the delete options under a name that
+/// the API server ignores, so a replacement pod of the same name would be evicted too.
 async fn ask_to_evict(
     reach: &Reach,
     (namespace, name): (&str, &str),

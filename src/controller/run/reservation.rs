@@ -1,5 +1,6 @@
-//! What a run is promised: it stands in the ledgers as the chaos object that it makes, or as one that does what
-//! it does by itself. The guard then finds it there when that object is made, and enters no second one.
+//! Ledger reservations of a run. A run is entered as the chaos object that it will create or, for a
+//! native fault, as an equivalent stand-in. When the object is created, the validating webhook
+//! finds that reservation and does not add a second one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -25,17 +26,17 @@ use crate::run::observed::Promise;
 use crate::run::spec::status::PhaseWord;
 use crate::webhook::reservations::{Admitted, Instead, Ledgers};
 
-/// How often it is entered again: well before it expires.
+/// Interval at which a reservation is renewed, well before it expires.
 const AGAIN: Duration = PATIENCE.saturating_sub(Duration::from_mins(1));
 
-/// The ledgers, for runs.
+/// Manages the ledger reservations of runs.
 pub(super) struct Promises {
     store: Arc<dyn Store>,
     ledgers: Ledgers,
     account: String,
-    /// Why nothing was promised to a run.
+    /// Reason why a reservation was denied, by run.
     refused: Refusals,
-    /// When what is promised to a run was last entered again, by its uid.
+    /// Time of the last renewal, by run UID.
     renewed: Mutex<BTreeMap<String, Instant>>,
 }
 
@@ -50,12 +51,12 @@ impl Promises {
         }
     }
 
-    /// What is promised to a run, where it is asked for that.
+    /// Observes the reservation of a run, in the phases that need it.
     pub(super) async fn look(&self, open: &Open, view: &View, now: Timestamp) -> Promise {
         let phase = open.run.status.phase;
         let reserving = phase == PhaseWord::Reserving;
         if !reserving && phase != PhaseWord::Closing {
-            return Promise::Unknown("it was not asked for".to_owned());
+            return Promise::Unknown("not checked in this phase".to_owned());
         }
         let Some(object) = held(open) else {
             return Promise::None;
@@ -90,7 +91,8 @@ impl Promises {
         }
     }
 
-    /// Has what a run is pinned to promised to it, or notes why it never will be. It fails where that cannot be told yet.
+    /// Reserves the pinned pods of a run, or records why that is permanently denied. Fails if the
+    /// denial is transient.
     pub(super) async fn reserve(
         &self,
         open: &Open,
@@ -131,8 +133,8 @@ impl Promises {
         Ok(())
     }
 
-    /// Keeps what was promised to a run that injects by itself: nobody sees an object of the name in the ledger, and what
-    /// nobody sees expires.
+    /// Renews the reservation of a run with a native fault. Its stand-in never appears in the
+    /// cluster, and a reservation whose object is never observed expires.
     pub(super) async fn renew(&self, open: &Open, at: (&View, GroupId), now: Timestamp) {
         let status = &open.run.status;
         let runs = status.phase >= PhaseWord::Injecting && status.phase <= PhaseWord::Verifying;
@@ -150,13 +152,15 @@ impl Promises {
         };
         if let Err(refused) = kept {
             let run = &open.run.name;
-            tracing::warn!(run, %refused, "what is promised may expire");
-            // It is tried again at the next look: a second failure at the usual pace, and it would have expired.
+            tracing::warn!(run, %refused, "failed to renew ledger reservation of ExperimentRun");
+            // Retry in the next reconcile. At the usual interval, a second failure would let the
+            // reservation expire.
             self.renewed().remove(&open.run.uid);
         }
     }
 
-    /// Enters again what was promised to a run. One ledger that does not answer keeps it from no other.
+    /// Enters the run's reservation again in each of its ledgers. A failure on one ledger does not
+    /// skip the others.
     async fn enter_again(
         &self,
         open: &Open,
@@ -181,8 +185,9 @@ impl Promises {
         entered
     }
 
-    /// Has the ledgers keep what was promised to a run until its victims are back, as they do for a chaos object that is over.
-    /// They know when nobody is to come back any more; entered again without end, it would keep the run open for ever.
+    /// Marks the run's reservation as releasing, so that the ledgers hold it until the victims
+    /// recover, as for a finished chaos object. The ledger controller detects victims that will
+    /// never return; renewing indefinitely would keep the run open forever.
     async fn hand_over(&self, holder: &ObjectRef) -> Result<(), Refused> {
         for (name, mut page) in within(self.store.all()).await? {
             let before = page.ledger.clone();
@@ -205,7 +210,7 @@ impl Promises {
         within(self.store.write(name, &page)).await
     }
 
-    /// Whether it is time to enter something again. Once it was asked it is not, for a while.
+    /// Whether a renewal is due. Returning true restarts the interval.
     fn is_due(&self, uid: &str) -> bool {
         let now = Instant::now();
         let mut renewed = self.renewed();
@@ -217,7 +222,7 @@ impl Promises {
         due
     }
 
-    /// Gives back what was promised to a run. Whatever others have written meanwhile is looked at again.
+    /// Releases the reservation of a run. After a conflict, the next reconcile tries again.
     pub(super) async fn release(&self, open: &Open) -> Result<(), Refused> {
         let Some(object) = held(open) else {
             return Ok(());
@@ -234,7 +239,7 @@ impl Promises {
         Ok(())
     }
 
-    /// Forgets a run.
+    /// Drops the in-memory state of a run.
     pub(super) fn forget(&self, uid: &str) {
         self.refused.forget(uid);
         self.renewed().remove(uid);
@@ -245,7 +250,8 @@ impl Promises {
     }
 }
 
-/// What is said to what stands for a run in the ledger: what is said to the run, where it does that by itself.
+/// Judges the object that represents a run in the ledger. A native fault is judged as itself, not
+/// as its stand-in.
 fn verdict(deed: Option<&Deed>, request: &Request, (view, now): (&View, Timestamp)) -> Verdict {
     let (inventory, policies) = (&*view.inventory, &*view.policies);
     let mut verdict = judge(inventory, policies, request, now);
@@ -256,13 +262,13 @@ fn verdict(deed: Option<&Deed>, request: &Request, (view, now): (&View, Timestam
     verdict
 }
 
-/// Waits for the store, as long as for any other answer.
+/// Awaits a ledger request, with the same timeout as other API requests.
 async fn within<T>(request: impl Future<Output = Result<T, Refused>>) -> Result<T, Refused> {
     let answer = timeout(WAIT, request).await;
-    answer.unwrap_or_else(|_| Err(Refused::Failed(format!("no answer within {WAIT:?}"))))
+    answer.unwrap_or_else(|_| Err(Refused::Failed(format!("no response within {WAIT:?}"))))
 }
 
-/// The object under which a run stands in the ledgers; none where it is pinned to nothing.
+/// Returns the object that represents a run in the ledgers, or `None` if no pods are pinned.
 pub(super) fn held(open: &Open) -> Option<Object> {
     let status = &open.run.status;
     let pinned = status.pinned.as_ref()?;
@@ -277,7 +283,7 @@ pub(super) fn held(open: &Open) -> Option<Object> {
     stand_in(open.run.identity(), &pods, seconds)
 }
 
-/// Whether it injects by itself.
+/// Whether firebreak injects the run's fault itself, without a chaos tool.
 pub(super) fn is_native(open: &Open) -> bool {
     open.spec.native.is_some()
 }

@@ -1,5 +1,5 @@
-//! Whether what a run is to do is what its experiment says. Who may make runs may write anything down as frozen, and be no
-//! one who may say what is sanctioned.
+//! Checks that the frozen spec of a run matches its SanctionedExperiment. A user who may create
+//! runs can put anything in `spec.frozen`, without being allowed to sanction experiments.
 
 use serde_json::Value;
 
@@ -13,7 +13,8 @@ use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::status::PhaseWord;
 
 impl Scheduler {
-    /// Why a run that has not begun may not, a phrase. Once it has, what becomes of its experiment is nothing to it.
+    /// Returns the reason why a pending run must not start. Once a run has started, changes to its
+    /// experiment do not affect it.
     pub(super) async fn unsanctioned(&self, open: &Open) -> Result<Option<String>, Failure> {
         let run = &open.run;
         let begins = run.status.phase == PhaseWord::Pending && !run.deleting && !run.spec.abort;
@@ -23,12 +24,13 @@ impl Scheduler {
         let name = run.spec.experiment.as_str();
         let found = self.reach.get(&own(KIND, (&run.namespace, name))).await?;
         let same = found.is_some_and(|found| says(&found, &open.spec));
-        let why = || format!("{KIND} {name:?} does not say what is frozen in it; make another run");
+        let why = || format!("spec.frozen does not match {KIND} {name:?}; create a new run");
         Ok((!same).then(why))
     }
 }
 
-/// What says when ticks start runs, and nothing of one that is there: who suspends an experiment ends none.
+/// Fields that control when ticks start runs and do not affect an existing run. For example,
+/// suspending an experiment does not end its runs.
 const TICKS: [&str; 6] = [
     "concurrency",
     "history",
@@ -38,14 +40,14 @@ const TICKS: [&str; 6] = [
     "suspend",
 ];
 
-/// Whether an experiment says that its runs do this.
+/// Whether the spec of an experiment matches a frozen spec.
 fn says(experiment: &Object, frozen: &SanctionedExperimentSpec) -> bool {
     let said = policy::read::<SanctionedExperimentSpec>(experiment).ok();
     let said = said.as_ref().and_then(told);
     said.is_some() && said == told(frozen)
 }
 
-/// What is told of runs.
+/// Returns the part of a spec that affects runs, normalized for comparison.
 fn told(spec: &SanctionedExperimentSpec) -> Option<Value> {
     let mut spec = serde_json::to_value(spec).ok()?;
     let fields = spec.as_object_mut()?;
@@ -53,7 +55,7 @@ fn told(spec: &SanctionedExperimentSpec) -> Option<Value> {
     Some(bare(spec))
 }
 
-/// The same without what is null, which is left out where something is written by a merge patch.
+/// Removes null fields recursively, as a merge patch does.
 fn bare(value: Value) -> Value {
     match value {
         Value::Object(fields) => {

@@ -1,4 +1,5 @@
-//! How far our clock is from that of the API server, which notes down when something was written.
+//! Measures the skew between the local clock and the API server's, from the write times in
+//! `managedFields`.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -7,19 +8,19 @@ use jiff::{SignedDuration, Timestamp};
 use crate::object::Object;
 use crate::telemetry::metrics::{Family, metrics};
 
-/// From when on people are told, and from when on nothing is begun.
+/// Skew above which a warning is logged. Above `MAX_SKEW`, no run starts.
 const NOTABLE: SignedDuration = SignedDuration::from_secs(5);
 pub(super) const TOO_FAR: SignedDuration = SignedDuration::from_secs(30);
 
-/// What the API server notes down has no parts of seconds.
+/// Resolution of the API server's timestamps.
 const GRAIN: SignedDuration = SignedDuration::from_secs(1);
 
-/// How far ahead our clock is, as it was last seen.
+/// Last measured offset of the local clock. Positive if it is ahead.
 #[derive(Default)]
 pub(super) struct Skew(Mutex<Option<SignedDuration>>);
 
 impl Skew {
-    /// Takes note of something that we have just written.
+    /// Measures the skew from an object that this replica has just written.
     pub(super) fn note(&self, written: &Object, now: Timestamp) {
         let Some(ahead) = ahead(written, now) else {
             return;
@@ -28,18 +29,19 @@ impl Skew {
         let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let notable = |it: SignedDuration| it.abs() > NOTABLE;
         if notable(ahead) && !last.is_some_and(notable) {
-            tracing::warn!(%ahead, "our clock is not that of the API server");
+            tracing::warn!(%ahead, "detected clock skew between this replica and the API server");
         }
         *last = Some(ahead);
     }
 
-    /// How far ahead our clock is; none where nothing told.
+    /// Returns how far the local clock is ahead, or `None` if that has not been measured.
     pub(super) fn ahead(&self) -> Option<SignedDuration> {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// By how much our clock is ahead of the newest write of an object, beyond what its grain explains.
+/// Returns how far `now` is ahead of the newest write of an object, beyond what the timestamp
+/// resolution explains.
 fn ahead(written: &Object, now: Timestamp) -> Option<SignedDuration> {
     let fields = written.root().get("metadata").get("managedFields");
     let fields = fields.items().ok()?;

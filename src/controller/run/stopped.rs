@@ -1,4 +1,4 @@
-//! Emergency stops: while one is there nothing starts in its scope, and what runs there ends.
+//! EmergencyStops. While one exists, no run in its scope starts and those in progress end.
 
 use serde_json::Value;
 
@@ -8,10 +8,11 @@ use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::spec::stop::ScopeSpec;
 use crate::selector_text::read_valid;
 
-/// The emergency stops there are, or why they are not known.
+/// The existing EmergencyStops, or the error from listing them.
 pub(super) type Stops = Result<Vec<Object>, String>;
 
-/// Why an experiment must not run, by an emergency stop in whose scope it is. What is not known is in scope.
+/// Returns a message if an EmergencyStop covers the experiment. Fails closed: anything unknown
+/// counts as in scope.
 pub(super) fn stopped(
     stops: &Stops,
     (spec, namespace): (&SanctionedExperimentSpec, &str),
@@ -19,7 +20,7 @@ pub(super) fn stopped(
 ) -> Option<String> {
     let stops = match stops {
         Ok(stops) => stops,
-        Err(why) => return Some(format!("emergency stops cannot be read: {why}")),
+        Err(why) => return Some(format!("failed to list EmergencyStops: {why}")),
     };
     let found = stops
         .iter()
@@ -33,7 +34,7 @@ pub(super) fn stopped(
     })
 }
 
-/// Whether an experiment is in the scope of a stop.
+/// Whether an experiment is in the scope of an EmergencyStop.
 pub(super) fn covers(
     stop: &Object,
     (spec, namespace): (&SanctionedExperimentSpec, &str),
@@ -55,8 +56,8 @@ pub(super) fn covers(
     named.is_none_or(|named| is_same(named, aimed, place)) && fits_namespace(stop, place, inventory)
 }
 
-/// Whether a stop names what an experiment is aimed at, whatever is known of the cluster. Either may leave out the API group,
-/// and a stop without a unit is of all units.
+/// Whether a stop names the target of an experiment, without consulting the inventory. Either side
+/// may omit the API group, and a stop without a unit covers all units.
 fn is_same(named: &SubjectSpec, aimed: &SubjectSpec, place: &str) -> bool {
     let (kind, group) = named.kind_and_group();
     let (aimed_kind, aimed_group) = aimed.kind_and_group();
@@ -126,14 +127,14 @@ mod tests {
             let found = covers(&stop(&scope), (&spec(), "db"), &world());
             assert_eq!(found, expected, "{scope}");
         }
-        // Of a namespace that is not known, labels may be any.
+        // An unknown namespace may have any labels.
         let elsewhere = covers(&stop(&in_namespaces("staging")), (&spec(), "new"), &world());
         assert!(elsewhere);
     }
 
     #[test]
     fn stops_that_cannot_be_read_stop() {
-        let unknown = Err("no answer".to_owned());
+        let unknown = Err("timed out".to_owned());
         assert!(stopped(&unknown, (&spec(), "db"), &world()).is_some());
         assert!(stopped(&Ok(Vec::new()), (&spec(), "db"), &world()).is_none());
         let told = stopped(

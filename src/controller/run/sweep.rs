@@ -1,4 +1,5 @@
-//! What runs have left behind that are no more is removed; what others have left is told, and stays.
+//! Cleans up after runs that are over or deleted. Chaos left behind by others is reported but not
+//! deleted.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -23,17 +24,17 @@ use crate::run::pin::{RUN_NAMESPACE, RUN_UID};
 use crate::run::spec::status::PhaseWord;
 use crate::run::spec::stop::EmergencyStopStatus;
 
-/// How old what others have left has to be before anybody is told.
+/// Age at which chaos left behind by others is reported.
 const OLD: Duration = Duration::from_hours(1);
 
-/// How many objects were left behind, by kind.
+/// Number of leftover objects, by kind.
 pub(super) type Left = BTreeMap<String, u32>;
 
-/// The version of the kinds of chaos tools.
+/// API version of the chaos tools' kinds.
 const VERSION: &str = "v1alpha1";
 
 impl Scheduler {
-    /// Looks for what was left behind.
+    /// Finds and cleans up leftover objects.
     pub(super) async fn sweep(&self, seen: &Seen) {
         let tools = pin::kinds().map(|(group, name)| (group, VERSION, name));
         let made = MADE.into_iter().chain(tools).map(|of| (of, RUN_UID));
@@ -51,14 +52,16 @@ impl Scheduler {
                         self.sweep_one((object, mark), seen, &mut left).await;
                     }
                 }
-                Err(failure) => tracing::debug!(%failure, "nobody can tell what was left behind"),
+                Err(failure) => {
+                    tracing::debug!(%failure, "failed to list leftover objects of ExperimentRuns")
+                }
             }
         }
         self.tell_of_others(&mut left).await;
         orphans(&left);
     }
 
-    /// Removes an object of a run that is over or gone, and puts back what such a run has changed.
+    /// Deletes an object that a finished or deleted run created, or restores one that it changed.
     async fn sweep_one(&self, (object, mark): (&Object, &str), seen: &Seen, left: &mut Left) {
         let uid = object.label(mark).unwrap_or_default();
         let open = |run: &&Stored| run.uid() == uid && run.status.phase != PhaseWord::Closed;
@@ -66,12 +69,12 @@ impl Scheduler {
             return;
         }
         let it = object.reference();
-        // The list may be older than the run: it is asked for once more before anything is removed.
+        // The snapshot may be older than the run, so get the run again before deleting anything.
         match self.is_open(object, uid).await {
             Ok(false) => {}
             Ok(true) => return,
             Err(failure) => {
-                tracing::warn!(object = %it, %failure, "nobody can tell whose it is");
+                tracing::warn!(object = %it, %failure, "failed to look up the ExperimentRun that owns a leftover object");
                 return;
             }
         }
@@ -80,19 +83,21 @@ impl Scheduler {
             CHANGED_BY => restore(&self.reach, object).await,
             _ => self.reach.delete(it, uid, None).await,
         };
-        // What was to be removed before and is still there is held by somebody.
+        // An object that is still terminating from an earlier deletion is blocked by someone else.
         let held = mark != CHANGED_BY && object.is_leaving();
         match swept {
             Ok(()) if held => *left.entry(it.kind.clone()).or_default() += 1,
-            Ok(()) => tracing::warn!(object = %it, mark, "removed or put back: its run is over"),
+            Ok(()) => {
+                tracing::warn!(object = %it, mark, "deleted or restored leftover object of a finished ExperimentRun")
+            }
             Err(failure) => {
                 *left.entry(it.kind.clone()).or_default() += 1;
-                tracing::warn!(object = %it, %failure, "left behind");
+                tracing::warn!(object = %it, %failure, "failed to delete or restore leftover object of an ExperimentRun");
             }
         }
     }
 
-    /// Whether the run of an object is open now.
+    /// Whether the run that owns an object is currently open.
     async fn is_open(&self, object: &Object, uid: &str) -> Result<bool, Failure> {
         let it = object.reference();
         let place = object.annotation(RUN_NAMESPACE).unwrap_or(&it.namespace);
@@ -105,7 +110,7 @@ impl Scheduler {
         Ok(stored.status.phase != PhaseWord::Closed)
     }
 
-    /// Tells of what says that it is chaos, and has been there for long.
+    /// Emits Events for old objects that are labelled as chaos and belong to no run.
     async fn tell_of_others(&self, left: &mut Left) {
         let now = (self.now)();
         let kinds = MADE.iter().take(2);
@@ -123,18 +128,17 @@ impl Scheduler {
                 let age = Duration::try_from(now.duration_since(made)).unwrap_or_default();
                 if age >= OLD {
                     *left.entry(name.to_owned()).or_default() += 1;
-                    let message = format!(
-                        "it says that it is chaos by its label {label}, and is {age:?} old"
-                    );
+                    let message =
+                        format!("labelled as chaos by {label} and still present after {age:?}");
                     let telling = self.tell(object, ("ChaosLeftBehind", &message));
-                    // One after the other: there may be many.
+                    // Emit one at a time, because there may be many.
                     drop(OptionFuture::from(telling).await);
                 }
             }
         }
     }
 
-    /// Says in the status of emergency stops what they have stopped.
+    /// Updates the status of each EmergencyStop with the runs that it has stopped.
     pub(super) async fn tell_stops(&self, seen: &Seen, view: &View) {
         let Ok(stops) = &seen.stops else {
             return;
@@ -149,13 +153,13 @@ impl Scheduler {
                 continue;
             };
             if let Err(failure) = self.reach.write_status(stop, &status).await {
-                tracing::debug!(kind = STOP, %failure, "the status was not written");
+                tracing::debug!(kind = STOP, %failure, "failed to update EmergencyStop status");
             }
         }
     }
 }
 
-/// What a stop has stopped so far.
+/// Computes the status of an EmergencyStop.
 fn told(stop: &Object, seen: &Seen, view: &View) -> EmergencyStopStatus {
     let since = created(stop);
     let in_scope = |run: &&Stored| {

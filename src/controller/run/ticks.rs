@@ -1,6 +1,6 @@
-//! From ticks to runs: whether an experiment can be used as it is written, what its ticks ask for now, and what it
-//! tells of itself. A run is made before it is noted down that its tick was dealt with; its name is a function of
-//! the tick, so that whoever makes it twice makes one.
+//! Reconciles SanctionedExperiments: compiles each one, creates or aborts runs as its ticks
+//! require, and writes its status. A run is created before its tick is recorded as handled. Its
+//! name is derived from the tick, so creating it twice yields one run.
 
 use std::time::Duration;
 
@@ -29,11 +29,11 @@ use crate::run::spec::status::PhaseWord;
 use crate::run::state::due;
 use crate::run::tick::{Circumstances, Wanted};
 
-/// How often an experiment is looked at that has not changed.
+/// Resync interval of an unchanged experiment.
 const TICK: Duration = Duration::from_secs(15);
 
 impl Scheduler {
-    /// Deals with the ticks of every experiment whose time has come, or that has changed.
+    /// Reconciles every experiment that has changed or is due.
     pub(super) async fn tick_all(&self, (experiments, seen): (&[Object], &Seen), due: &mut Due) {
         let now = (self.now)();
         let view = self.outlook.view(now);
@@ -48,7 +48,7 @@ impl Scheduler {
                 Ok(wake) => wake.map_or(soon, |wake| wake.min(soon)),
                 Err(failure) => {
                     let experiment = object.reference();
-                    tracing::warn!(%experiment, %failure, "a tick was not dealt with");
+                    tracing::warn!(%experiment, %failure, "failed to reconcile SanctionedExperiment");
                     now
                 }
             };
@@ -57,7 +57,7 @@ impl Scheduler {
         self.tell_stops(seen, &view).await;
     }
 
-    /// Deals with the ticks of one experiment. When to look again.
+    /// Reconciles one experiment. Returns its requeue time.
     async fn tick(
         &self,
         object: &Object,
@@ -102,7 +102,8 @@ impl Scheduler {
         Ok(turnout.wake)
     }
 
-    /// Makes a run. One of that name that is of the same experiment and tick is the same run.
+    /// Creates the run for a tick. Succeeds if a run of that name already exists for the same
+    /// experiment and tick.
     async fn make(
         &self,
         object: &Object,
@@ -113,7 +114,7 @@ impl Scheduler {
         let made = made.map_err(|error| Failure::Silent(error.to_string()))?;
         let failure = match self.reach.create(&made, false).await {
             Ok(_) => {
-                tracing::info!(run = %made.reference(), "made for a tick");
+                tracing::info!(run = %made.reference(), "created ExperimentRun for a tick");
                 return Ok(());
             }
             Err(failure) if failure.is_conflict() => failure,
@@ -128,7 +129,7 @@ impl Scheduler {
         if same { Ok(()) } else { Err(failure) }
     }
 
-    /// Writes what an experiment tells of itself, where that is another.
+    /// Updates the status of an experiment if it has changed.
     async fn keep(
         &self,
         object: &Object,
@@ -148,9 +149,10 @@ impl Scheduler {
     }
 }
 
-/// In which version an experiment and its runs were seen.
+/// Returns a key that changes when the experiment or the phase of one of its runs changes.
 fn mark(object: &Object, seen: &Seen) -> String {
-    // Only what tells how far a run is: what is looked at while it runs is nothing to its experiment.
+    // Only the phase matters to the experiment, not the observations that a run stores while it is
+    // active.
     let run = |run: &Stored| format!("{}{:?}", run.uid(), run.status.phase);
     let runs = runs_of(object, seen).into_iter().map(run);
     let version = stored_runs::version(object).to_owned();
@@ -158,7 +160,7 @@ fn mark(object: &Object, seen: &Seen) -> String {
     parts.join("/")
 }
 
-/// The runs of an experiment, the newest first.
+/// Returns the runs of an experiment, newest first.
 fn runs_of<'s>(object: &Object, seen: &'s Seen) -> Vec<&'s Stored> {
     let it = object.reference();
     let own = |run: &&Stored| run.namespace() == it.namespace && run.spec.experiment == it.name;
@@ -167,7 +169,7 @@ fn runs_of<'s>(object: &Object, seen: &'s Seen) -> Vec<&'s Stored> {
     runs
 }
 
-/// What decides over a tick beside the timetable.
+/// Collects the inputs of a tick decision other than the timetable.
 fn around(
     (sanctioned, account): (&Sanctioned, &str),
     (seen, runs): (&Seen, &[&Stored]),
@@ -180,7 +182,7 @@ fn around(
     let open = runs
         .iter()
         .filter(|run| run.status.phase != PhaseWord::Closed);
-    // Runs of other experiments that are aimed at the same count too.
+    // Runs of other experiments with the same target count too.
     let on_subject = seen.runs.iter().filter(|run| {
         let other = run.experiment();
         let other = other.and_then(|it| run_target::find(it, run.namespace(), inventory).ok());
@@ -197,7 +199,7 @@ fn around(
     }
 }
 
-/// What an experiment is aimed at, as people call it.
+/// Returns the display name of an experiment's target, or the reason why it was not found.
 fn target(sanctioned: &Sanctioned, inventory: &Inventory) -> String {
     let place = sanctioned.namespace.as_str();
     match run_target::find(&sanctioned.spec, place, inventory) {
@@ -208,13 +210,14 @@ fn target(sanctioned: &Sanctioned, inventory: &Inventory) -> String {
 
 fn ready(usable: &Result<(), String>, generation: Option<i64>, now: Timestamp) -> Condition {
     let said = match usable {
-        Ok(()) => ("Compiled", "its ticks start runs"),
+        Ok(()) => ("Compiled", "the spec is valid and its ticks start runs"),
         Err(why) => ("Invalid", why.as_str()),
     };
     Condition::new("Ready", usable.is_ok(), said, (generation, now))
 }
 
-/// A run of an experiment as it is now. It goes with its experiment, which ends it.
+/// Builds a run from the current spec of an experiment. The experiment owns the run, so deleting
+/// the experiment ends it.
 fn run(
     object: &Object,
     sanctioned: &Sanctioned,

@@ -1,5 +1,5 @@
-//! Whether the windows of policies leave room for a run, by one piece of code for whoever makes runs of ticks and
-//! for whoever looks ahead.
+//! Checks whether the windows of the policies allow a run. Shared by the tick controller and the
+//! previews of future runs.
 
 use jiff::Timestamp;
 
@@ -9,11 +9,11 @@ use crate::policy::{self, Newcomer, PolicySet, Shut};
 use crate::request::User;
 use crate::run::sanctioned::Sanctioned;
 
-/// What keeps a run of an experiment from beginning at an instant, the worst first: what is closed then to the
-/// database or workload that it is aimed at, or closes before the run would be over. It is made by this account.
+/// Returns the closed windows that keep a run created by `account` from starting at `at`, worst
+/// first: those that are closed for its target then, or that close before the run would end.
 ///
 /// # Errors
-/// When that is not in the cluster, or the cluster is not known; a phrase.
+/// Fails if the target is not in the cluster or the inventory is unavailable.
 pub fn shut(
     (sanctioned, account): (&Sanctioned, &str),
     (inventory, policies): (&Inventory, &PolicySet),
