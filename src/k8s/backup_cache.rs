@@ -1,4 +1,4 @@
-//! What backups depend on and the watch keeps: BackupDefaults, databases, and the objects beside them.
+//! Watched objects that backups depend on: BackupDefaults, databases, and related objects.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::policy::spec::GROUP;
 /// API group and kind.
 type Kind = (&'static str, &'static str);
 
-/// What databases and their restores do not tell.
+/// Kinds needed in addition to databases, their restores and their companions.
 const MORE: &[Kind] = &[
     (GROUP, KIND),
     ("barmancloud.cnpg.io", "ObjectStore"),
@@ -19,18 +19,18 @@ const MORE: &[Kind] = &[
     ("k8s.mariadb.com", "PointInTimeRecovery"),
 ];
 
-/// What backups depend on and the watch keeps, at one instant.
+/// Snapshot of the watched objects that backups depend on.
 #[derive(Debug, Default)]
 pub struct Beside {
     defaults: Defaults,
     broken: Vec<Problem>,
     reachable: BTreeSet<String>,
-    /// The objects of each kind, or why they cannot be known.
+    /// Objects of each kind, or the reason why the kind cannot be listed.
     objects: BTreeMap<Kind, Result<Vec<Arc<Object>>, String>>,
     unknown: Option<String>,
 }
 
-/// Every kind that backups depend on.
+/// Returns every kind that backups depend on.
 fn kinds() -> impl Iterator<Item = Kind> {
     let databases = backup::kinds().flat_map(|it| {
         let restores = it.restores.map(|restores| (it.group, restores));
@@ -42,7 +42,7 @@ fn kinds() -> impl Iterator<Item = Kind> {
 }
 
 impl Beside {
-    /// Nothing is known, and why.
+    /// Creates an unavailable cache, with the reason.
     #[must_use]
     pub fn unknown(why: &str) -> Self {
         Self {
@@ -51,13 +51,13 @@ impl Beside {
         }
     }
 
-    /// Whether it may be another when objects of this kind come and go.
+    /// Whether a change to objects of this kind can change the cache.
     #[must_use]
     pub fn depends_on(group: &str, kind: &str) -> bool {
         kinds().any(|it| it == (group, kind))
     }
 
-    /// What a cluster tells.
+    /// Builds the snapshot from the cluster cache.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Self {
         let all = |(group, kind): Kind| match cluster.unlisted(group, kind) {
@@ -84,44 +84,46 @@ impl Beside {
         }
     }
 
-    /// The BackupDefaults that can be used.
+    /// Returns the valid BackupDefaults.
     #[must_use]
     pub fn defaults(&self) -> &Defaults {
         &self.defaults
     }
 
-    /// Every database that can be given backups, as far as it is known.
+    /// Returns the databases that support backup injection, except for kinds that cannot be listed.
     pub(crate) fn databases(&self) -> impl Iterator<Item = &Object> {
         let kinds = backup::kinds().map(|it| (it.group, it.kind));
         let known = kinds.filter_map(|kind| self.objects.get(&kind)?.as_ref().ok());
         known.flatten().map(Arc::as_ref)
     }
 
-    /// Whether some BackupDefaults cannot be used: what they are for, and ask for, is not known then.
+    /// Whether any BackupDefaults object is invalid, so that its scope and requirements are
+    /// unknown.
     pub(crate) fn has_broken(&self) -> bool {
         !self.broken.is_empty()
     }
 
-    /// What is wrong with the BackupDefaults of this name.
+    /// Returns the validation errors of the named BackupDefaults.
     pub(crate) fn problems(&self, name: &str) -> Vec<String> {
         let own = self.broken.iter().filter(|it| it.object.name == name);
         own.map(|it| it.problem.to_string()).collect()
     }
 
-    /// Every BackupDefaults there is, whether it can be used or not.
+    /// Returns all BackupDefaults objects, valid or not.
     pub fn written(&self) -> impl Iterator<Item = &Object> {
         let written = self.objects.get(&(GROUP, KIND));
         let written = written.and_then(|it| it.as_ref().ok());
         written.into_iter().flatten().map(Arc::as_ref)
     }
 
-    /// Why it is not known which BackupDefaults there are.
+    /// Returns the reason why BackupDefaults cannot be listed, if any.
     #[must_use]
     pub fn why_unknown(&self) -> Option<&str> {
         self.unknown.as_deref()
     }
 
-    /// The objects of a kind in a namespace, or everywhere; `None` where they are not known.
+    /// Returns the objects of a kind in `namespace`, or in all namespaces if it is empty. Returns
+    /// `None` if the kind is not cached or cannot be listed.
     #[must_use]
     pub fn objects(&self, (group, kind): (&str, &str), namespace: &str) -> Option<Vec<Object>> {
         let all = self.objects.iter().find(|(it, _)| **it == (group, kind));
@@ -131,21 +133,21 @@ impl Beside {
         Some(all.filter(here).map(|it| Object::clone(it)).collect())
     }
 
-    /// Whether the storage of BackupDefaults was verified since they were last written.
+    /// Whether the storage of the named BackupDefaults was verified for their current generation.
     #[must_use]
     pub fn is_reachable(&self, defaults: &str) -> bool {
         self.reachable.contains(defaults)
     }
 
-    /// Logs what is wrong with BackupDefaults, unless that was so before.
+    /// Logs the BackupDefaults errors that are new since `before`.
     pub fn told(&self, before: &Self) {
         for problem in self.broken.iter().filter(|it| !before.broken.contains(it)) {
-            tracing::error!(%problem, "defaults that apply to nothing until they are mended");
+            tracing::error!(%problem, "invalid BackupDefaults are ignored until they are fixed");
         }
     }
 }
 
-/// Whether the condition of a reachable storage holds of BackupDefaults as they are written now.
+/// Whether the `StorageReachable` condition is true for the current generation.
 fn is_reachable(defaults: &Object) -> bool {
     let now = defaults.generation();
     let conditions = defaults.root().get("status").get("conditions");

@@ -1,4 +1,4 @@
-//! The client of the API server: where it is, and as whom it is asked.
+//! Builds the Kubernetes client: API server address, credentials and impersonation.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -10,66 +10,70 @@ use http::header::USER_AGENT;
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
 
-/// How long a connection may take to be made.
+/// Timeout for establishing a connection.
 const CONNECT: Duration = Duration::from_secs(10);
-/// How long a request may take to be written.
+/// Timeout for writing a request.
 const WRITE: Duration = Duration::from_secs(30);
-/// How long nothing may be heard after one. Of a watch that is at rest something is heard every minute; whoever waits
-/// for ever, on a connection whose other side is gone, does nothing else any more.
+/// Read timeout. An idle watch receives a bookmark every minute. Without a timeout, a task would
+/// block forever on a connection whose peer is gone.
 const READ: Duration = Duration::from_mins(5);
 
-/// Where the API server is.
+/// Source of the client configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum Place {
-    /// Around this pod: the address from the environment, the token of the service account.
+    /// In-cluster configuration: the address from environment variables, and the ServiceAccount
+    /// token.
     #[default]
     InCluster,
-    /// Where a kubeconfig says.
+    /// A kubeconfig file.
     Kubeconfig {
-        /// The file; that of `kubectl` where none is given.
+        /// Path of the file. Defaults to the one that `kubectl` uses.
         path: Option<PathBuf>,
-        /// The context; the current one where none is given.
+        /// Context to use. Defaults to the current context.
         context: Option<String>,
     },
 }
 
-/// Where the API server is, and as whom it is asked.
+/// Options for connecting to the API server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Access {
-    /// Where.
+    /// Source of the address and credentials.
     pub place: Place,
-    /// Whom to impersonate.
+    /// User to impersonate.
     pub user: Option<String>,
-    /// Which groups to impersonate.
+    /// Groups to impersonate.
     pub groups: Vec<String>,
 }
 
-/// A client of the API server. Nothing is asked of it yet.
+/// Creates a client without sending any request.
 ///
 /// # Errors
-/// When the place is not known or the credentials cannot be read; what was tried is told.
+/// Fails if the configuration or the credentials cannot be loaded. The error names the source that
+/// was tried.
 pub async fn connect(access: &Access) -> anyhow::Result<Client> {
     client(config(&access.place).await?, access)
 }
 
-/// The same by what was read of the place before.
+/// Creates a client from a configuration that is already loaded.
 ///
 /// # Errors
-/// When the credentials cannot be read.
+/// Fails if the credentials cannot be read.
 pub fn client(config: Config, access: &Access) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
     Client::try_from(shaped(config, access))
-        .with_context(|| format!("no client of the API server at {server}"))
+        .with_context(|| format!("failed to create a client for the API server at {server}"))
 }
 
-/// How a place is reached, and the namespace of objects that name none. Nothing is asked of the API server.
+/// Loads the client configuration, including the default namespace, without sending any request.
 ///
 /// # Errors
-/// When the place is not known; what was tried is told.
+/// Fails if the configuration cannot be loaded. The error names the source that was tried.
 pub async fn config(place: &Place) -> anyhow::Result<Config> {
     let found = found(place).await;
-    let mut config = found.with_context(|| format!("no way to the API server: tried {place}"))?;
-    // A context whose namespace is empty has none, as kubectl takes it.
+    let mut config = found.with_context(|| {
+        format!("failed to load the Kubernetes client configuration from {place}")
+    })?;
+    // As in kubectl, an empty namespace in a context counts as unset.
     if config.default_namespace.is_empty() {
         "default".clone_into(&mut config.default_namespace);
     }
@@ -92,7 +96,7 @@ async fn found(place: &Place) -> anyhow::Result<Config> {
     })
 }
 
-/// What is ours about every client. Whoever asks decides whether to ask again.
+/// Sets the user agent, timeouts and impersonation. Retries are left to the caller.
 fn shaped(mut config: Config, access: &Access) -> Config {
     const AGENT: HeaderValue =
         HeaderValue::from_static(concat!("firebreak/", env!("CARGO_PKG_VERSION")));
@@ -100,7 +104,7 @@ fn shaped(mut config: Config, access: &Access) -> Config {
     config.connect_timeout = Some(CONNECT);
     config.write_timeout = Some(WRITE);
     config.read_timeout = Some(READ);
-    // A connection that was at rest before a request takes nothing from its time.
+    // Idle time before a request must not count against its read timeout.
     config.reset_reader_on_write = true;
     config.default_retry = false;
     if access.user.is_some() {
@@ -119,17 +123,17 @@ impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self::Kubeconfig { path, context } = self else {
             return f.write_str(
-                "KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT and the token of the service \
-                 account, which are there in a pod",
+                "KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT and the ServiceAccount token \
+                 (available only in a pod)",
             );
         };
         match path {
-            Some(path) => write!(f, "the kubeconfig \"{}\" and ", path.display())?,
-            None => f.write_str("the kubeconfig of KUBECONFIG or ~/.kube/config and ")?,
+            Some(path) => write!(f, "kubeconfig \"{}\", ", path.display())?,
+            None => f.write_str("the default kubeconfig (KUBECONFIG or ~/.kube/config), ")?,
         }
         match context {
-            Some(name) => write!(f, "its context {name:?}"),
-            None => f.write_str("its current context"),
+            Some(name) => write!(f, "context {name:?}"),
+            None => f.write_str("current context"),
         }
     }
 }
@@ -153,8 +157,8 @@ mod tests {
     async fn an_error_says_what_was_tried() {
         let error = connect(&access("no/such/file", Some("staging"))).await;
         let text = format!("{:#}", error.map(drop).unwrap_err());
-        let start = "no way to the API server: tried the kubeconfig \"no/such/file\" and its \
-                     context \"staging\": ";
+        let start = "failed to load the Kubernetes client configuration from kubeconfig \"no/such/file\", \
+         context \"staging\": ";
         assert!(text.starts_with(start), "{text}");
     }
 

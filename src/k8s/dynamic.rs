@@ -1,4 +1,5 @@
-//! Requests to the API server, each with its time: who leads no longer must not be waiting for an answer.
+//! API client for objects of any known kind. Every request has a timeout, so that a former leader
+//! is not left waiting for a response.
 
 use std::fmt;
 use std::time::Duration;
@@ -18,73 +19,76 @@ use crate::policy::Reason;
 use crate::policy::spec::GROUP;
 use crate::run::observed::{Refusal, Refused};
 
-/// How long an answer is waited for: less than what lies between the end of a leadership and that of its Lease.
+/// Timeout of a request. It is shorter than the time between the loss of leadership and the expiry
+/// of the Lease.
 pub(crate) const WAIT: Duration = Duration::from_secs(4);
 
-/// Those of our own kinds that nobody guards and nobody watches, and their plurals.
+/// firebreak's kinds that are neither validated by the webhook nor watched, with their plurals.
 const OWN: [(&str, &str); 2] = [
     ("ExperimentRun", "experimentruns"),
     ("EmergencyStop", "emergencystops"),
 ];
 
-/// What is told beside the refusal of what an experiment does, where our account lacks the right to it.
-const GRANT: &str = "bind the ClusterRole firebreak-injections, and experiments may run";
+/// Hint appended to the error when the ServiceAccount lacks the RBAC permission to inject a fault.
+const GRANT: &str = "bind the ClusterRole firebreak-injections to allow experiments to run";
 
-/// Of when a list is.
+/// Consistency of a list request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Age {
-    /// As things are stored now, which is asked of the store itself.
+    /// The most recent state, read from etcd.
     Now,
-    /// As the API server has them at hand, which may be a moment old.
+    /// From the API server's watch cache (`resourceVersion=0`), which may be slightly stale.
     AtHand,
 }
 
-/// Why something was not done, or not seen.
+/// Error of an API request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Failure {
-    /// The API server said no.
+    /// The API server rejected the request.
     Refused {
-        /// The status of its answer.
+        /// HTTP status code.
         code: u16,
-        /// What it said.
+        /// Message of the response.
         message: String,
     },
-    /// Nobody answered, or not in words that are understood, or only that there is no verdict just now.
+    /// There was no response, the response was invalid, or the webhook was temporarily unable to
+    /// judge the request.
     Silent(String),
 }
 
 impl Failure {
-    /// Whether there is no such thing.
+    /// Whether the object or its kind does not exist.
     pub(crate) fn is_missing(&self) -> bool {
         self.has(404)
     }
 
-    /// Whether something of that name is there, or is another than it was.
+    /// Whether the object already exists or has been modified.
     pub(crate) fn is_conflict(&self) -> bool {
         self.has(409)
     }
 
-    /// Whether it would be refused again: it is forbidden or not valid, or there is no such kind.
+    /// Whether a retry would fail too: the request is forbidden or invalid, or the kind does not
+    /// exist.
     pub(crate) fn is_final(&self) -> bool {
         [400, 403, 404, 422].iter().any(|code| self.has(*code))
     }
 
-    /// Whether our account lacks the right to what an experiment does. Webhooks refuse with the same status, in other
-    /// words.
+    /// Whether the ServiceAccount lacks the RBAC permission to inject a fault. Webhook denials have
+    /// the same status code, so this checks the message.
     fn is_for_want_of_a_right(&self) -> bool {
         let said = self.to_string();
         let words = ["\" cannot ", " resource \"", " in API group \""];
         self.has(403) && words.iter().all(|it| said.contains(it)) && !said.contains(GROUP)
     }
 
-    /// Whether it was answered with this status.
+    /// Whether the response had this status code.
     pub(crate) fn has(&self, status: u16) -> bool {
         matches!(self, Self::Refused { code, .. } if *code == status)
     }
 }
 
-/// What failed when it was only tried. Who denies says so with a status of the client; who is not there, with one of the
-/// server.
+/// Classifies the error of a dry run. A denial has a 4xx status, and an unavailable webhook a 5xx
+/// status.
 impl From<Failure> for Refused {
     fn from(failure: Failure) -> Self {
         let denied = failure.is_final() || failure.is_conflict();
@@ -119,7 +123,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// Waits for an answer.
+/// Awaits a request for up to `REQUEST_TIMEOUT` and classifies its error.
 pub(crate) async fn ask<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, Failure> {
     match timeout(WAIT, request).await {
         Ok(Ok(answer)) => Ok(answer),
@@ -131,18 +135,19 @@ pub(crate) async fn ask<T>(request: impl Future<Output = kube::Result<T>>) -> Re
             message: status.message.clone(),
         }),
         Ok(Err(error)) => Err(Failure::Silent(error.to_string())),
-        Err(_) => Err(Failure::Silent(format!("no answer within {WAIT:?}"))),
+        Err(_) => Err(Failure::Silent(format!("request timed out after {WAIT:?}"))),
     }
 }
 
-/// Whether the guard has refused only because it could not judge. It does so with the status of any other denial.
+/// Whether the webhook denied the request only because it was temporarily unable to judge it. The
+/// status code is that of any other denial, so this checks the causes.
 fn is_unjudged(status: &Status) -> bool {
     let is_transient = |word: &str| Reason::TRANSIENT.iter().any(|it| it.name() == word);
     let causes = status.details.as_ref().map_or(&[][..], |it| &it.causes);
     !causes.is_empty() && causes.iter().all(|it| is_transient(&it.reason))
 }
 
-/// The API server, for objects of any kind that is known.
+/// API client for objects of any known kind.
 #[derive(Clone)]
 pub(crate) struct Reach {
     client: Client,
@@ -157,8 +162,10 @@ impl Reach {
         self.client.clone()
     }
 
-    /// The object of this name as it is stored now, if there is one. The right to get it may have been granted in
-    /// its namespace, and go with that; what is watched can be listed all the same.
+    /// Gets the current state of an object, if it exists.
+    ///
+    /// Falls back to a list if `get` is forbidden: that permission may have been granted in the
+    /// object's namespace and be deleted with it, while watched kinds can always be listed.
     pub(crate) async fn get(&self, it: &ObjectRef) -> Result<Option<Object>, Failure> {
         let api = self.api(it)?;
         let refused = match ask(api.get_opt(&it.name)).await {
@@ -175,7 +182,7 @@ impl Reach {
             .transpose()
     }
 
-    /// Makes an object, or has everybody say whether it could be made.
+    /// Creates an object. With `dry_run`, only checks that it would be admitted.
     pub(crate) async fn create(&self, object: &Object, dry_run: bool) -> Result<Object, Failure> {
         let api = self.api(object.reference())?;
         let data = serde_json::from_value(object.value().clone());
@@ -187,7 +194,7 @@ impl Reach {
         read(&ask(api.create(&how, &data)).await?)
     }
 
-    /// Writes the status of an object that was read, if it is as it was read.
+    /// Replaces the status of an object, with a `resourceVersion` precondition.
     pub(crate) async fn write_status(
         &self,
         object: &Object,
@@ -202,12 +209,12 @@ impl Reach {
         read(&ask(api.replace_status(&it.name, &PostParams::default(), &data)).await?)
     }
 
-    /// Changes an object by a merge patch. With a uid or a version in it, no other object is changed.
+    /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), Failure> {
         self.patch_so(it, patch, &PatchParams::default()).await
     }
 
-    /// Has everybody say whether an object could be changed so. Nothing is.
+    /// Sends a merge patch as a dry run.
     pub(crate) async fn try_patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), Failure> {
         let how = PatchParams {
             dry_run: true,
@@ -227,7 +234,7 @@ impl Reach {
         ask(api.patch(&it.name, how, &patch)).await.map(drop)
     }
 
-    /// Deletes an object, if it is the one with this uid. That it is gone already is as good.
+    /// Deletes an object, with a UID precondition. Succeeds if the object is already gone.
     pub(crate) async fn delete(
         &self,
         it: &ObjectRef,
@@ -251,7 +258,7 @@ impl Reach {
         }
     }
 
-    /// Has everybody say whether an object could be deleted. Nothing is.
+    /// Sends a deletion as a dry run.
     pub(crate) async fn try_delete(&self, it: &ObjectRef, uid: &str) -> Result<(), Failure> {
         let api = self.api(it)?;
         let how = DeleteParams {
@@ -265,8 +272,8 @@ impl Reach {
         ask(api.delete(&it.name, &how)).await.map(drop)
     }
 
-    /// The objects of a kind with these labels, as they are stored now, or as the API server has them at hand. Of a
-    /// kind that is not defined there are none.
+    /// Lists the objects of a kind that match a label selector. Returns an empty list if the kind
+    /// is not served.
     pub(crate) async fn list(
         &self,
         kind: &ObjectRef,
@@ -287,7 +294,8 @@ impl Reach {
         }
     }
 
-    /// Objects of a kind, in a namespace or in all.
+    /// Returns the `Api` for the kind and namespace of `it`. An empty namespace means all
+    /// namespaces.
     pub(crate) fn api(&self, it: &ObjectRef) -> Result<Api<DynamicObject>, Failure> {
         let rows = of_kind(&it.group, &it.kind);
         let row = rows.iter().find(|row| row.kind == it.kind);
@@ -296,7 +304,7 @@ impl Reach {
             .find(|(kind, _)| it.group == GROUP && *kind == it.kind);
         let plural = row.map(|row| row.plural).or(own.map(|(_, plural)| *plural));
         let plural =
-            plural.ok_or_else(|| Failure::Silent(format!("kind {:?} is not known", it.kind)))?;
+            plural.ok_or_else(|| Failure::Silent(format!("unsupported kind {:?}", it.kind)))?;
         let resource = ApiResource {
             group: it.group.clone(),
             version: it.version.clone(),
@@ -312,12 +320,12 @@ impl Reach {
     }
 }
 
-/// A kind in a namespace, or in all.
+/// Returns a reference to a kind in a namespace, or in all namespaces if `namespace` is empty.
 pub(crate) fn kind((group, version): (&str, &str), kind: &str, namespace: &str) -> ObjectRef {
     named((group, version), kind, (namespace, ""))
 }
 
-/// An object by its name.
+/// Returns a reference to a named object.
 pub(crate) fn named(
     (group, version): (&str, &str),
     kind: &str,
@@ -337,7 +345,7 @@ fn read(object: &DynamicObject) -> Result<Object, Failure> {
     Object::new(value).map_err(|error| Failure::Silent(error.to_string()))
 }
 
-/// An object of a list, in which API servers leave out what all have in common.
+/// Converts a list item, restoring the `apiVersion` and `kind` that the API server omits.
 fn typed(object: &DynamicObject, kind: &ObjectRef) -> Result<Object, Failure> {
     let value = serde_json::to_value(object);
     let mut value = value.map_err(|error| Failure::Silent(error.to_string()))?;
@@ -363,7 +371,7 @@ mod tests {
         assert_eq!(told(&lacks), format!("{lacks}; {GRANT}"));
         let webhook = "admission webhook \"a.b.c\" denied the request: you cannot do that";
         assert_eq!(told(webhook), webhook);
-        // That is in a role of its own.
+        // Permissions on ledgers are in a different role.
         let ledger = format!(
             "blastledgers is forbidden: {user} cannot create resource \"blastledgers\" in API group \"firebreak.dev\""
         );

@@ -1,5 +1,5 @@
-//! Where ledgers are kept: an object each in our own namespace, replaced only in the version that was
-//! read.
+//! Ledger storage: one BlastLedger object per ledger in firebreak's namespace, updated with a
+//! `resourceVersion` precondition.
 
 use futures::future::BoxFuture;
 use kube::api::{Api, DeleteParams, ListParams, PostParams, Preconditions};
@@ -9,52 +9,52 @@ use kube::{Client, Error, ResourceExt as _};
 use crate::ledger::Ledger;
 use crate::ledger::spec::BlastLedger;
 
-/// A ledger as it was read.
+/// A ledger and the `resourceVersion` at which it was read.
 #[derive(Debug, Clone, Default)]
 pub struct Page {
-    /// What is in it.
+    /// Contents of the ledger.
     pub ledger: Ledger,
-    /// The version it was read in; `None` where it does not exist yet.
+    /// The `resourceVersion`, or `None` if the object does not exist yet.
     pub version: Option<String>,
 }
 
-/// Why a ledger was not read or written.
+/// Error reading or writing a ledger.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Refused {
-    /// Somebody else has written it since it was read.
-    #[error("somebody else has written it since")]
+    /// Another writer modified the ledger after it was read.
+    #[error("the BlastLedger was modified concurrently")]
     Conflict,
-    /// The API server said no, or nothing.
+    /// The request was rejected or got no response.
     #[error("{0}")]
     Failed(String),
 }
 
-/// What is wrong where their kind is not known, and how that is mended.
-const UNDEFINED: &str = "the CustomResourceDefinition of BlastLedgers is not installed, which \
-    `firebreak crds | kubectl apply --server-side --filename -` does";
+/// Error message for a missing CRD, with the fix.
+const UNDEFINED: &str = "the BlastLedger CRD is not installed; run `firebreak crds | kubectl apply --server-side \
+ --filename -`";
 
-/// Reads and writes ledgers. A write replaces exactly the version it was made from.
+/// Reads and writes ledgers, with optimistic concurrency.
 pub trait Store: Send + Sync {
-    /// The newest version of a ledger, never an older one.
+    /// Reads the latest version of a ledger, never a stale one.
     fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>>;
 
-    /// Every ledger that can be read, by name, for whoever keeps them in order.
+    /// Lists all valid ledgers with their names, for the ledger controller.
     fn all(&self) -> BoxFuture<'_, Result<Vec<(String, Page)>, Refused>>;
 
-    /// Writes what is now in a ledger that was read in this version.
+    /// Writes a ledger if it is still at the version that was read.
     fn write<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>>;
 
-    /// Removes a ledger that was read in this version.
+    /// Deletes a ledger if it is still at the version that was read.
     fn remove<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>>;
 }
 
-/// The ledgers of a cluster.
+/// Ledger store backed by the API server.
 pub struct Cluster {
     ledgers: Api<BlastLedger>,
 }
 
 impl Cluster {
-    /// The ledgers in `namespace`, which is our own.
+    /// Creates a store for the ledgers in `namespace`, which is firebreak's own.
     #[must_use]
     pub fn new(client: Client, namespace: &str) -> Self {
         Self {
@@ -66,7 +66,7 @@ impl Cluster {
 impl Store for Cluster {
     fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>> {
         Box::pin(async move {
-            // Without a resourceVersion the API server asks the store, not its cache.
+            // Without a resourceVersion, the API server reads from etcd instead of its cache.
             let found = self.ledgers.get_opt(name).await;
             let found = found.map_err(|error| unread(&error))?;
             found.map_or_else(|| Ok(Page::default()), page)
@@ -90,7 +90,7 @@ impl Store for Cluster {
                 let replaced = self.ledgers.replace(name, &how, &object).await;
                 replaced.map_err(|error| refused(&error))
             } else {
-                // Nothing has its name: what is missing is its kind.
+                // A 404 on create can only mean that the CRD is missing.
                 let made = self.ledgers.create(&how, &object).await;
                 made.map_err(|error| undefined(&error).unwrap_or_else(|| refused(&error)))
             };
@@ -110,12 +110,13 @@ impl Store for Cluster {
     }
 }
 
-/// A ledger by its name. One that cannot be read denies whatever needs it, and keeps no other from being put in order.
+/// Parses a listed ledger, or logs and skips it. An invalid ledger denies the requests that need
+/// it, but must not block the reconciliation of the others.
 fn named(object: BlastLedger) -> Option<(String, Page)> {
     let name = object.name_any();
     let read = page(object);
     if let Err(refused) = &read {
-        tracing::warn!(ledger = name, %refused, "a ledger cannot be read");
+        tracing::warn!(ledger = name, %refused, "failed to parse BlastLedger");
     }
     Some((name, read.ok()?))
 }
@@ -135,13 +136,14 @@ fn unread(error: &Error) -> Refused {
     undefined(error).unwrap_or_else(|| Refused::Failed(error.to_string()))
 }
 
-/// That there is no such path at all means that the kind is not defined.
+/// Maps a 404 for the resource path to the error for a missing CRD.
 fn undefined(error: &Error) -> Option<Refused> {
     let missing = matches!(error, Error::Api(status) if status.code == 404);
     missing.then(|| Refused::Failed(UNDEFINED.to_owned()))
 }
 
-/// Not there any more and there already are conflicts too: both say that somebody else wrote.
+/// Maps the error of a write. NotFound and AlreadyExists are conflicts too: both mean that another
+/// writer came first.
 fn refused(error: &Error) -> Refused {
     if let Error::Api(status) = error
         && [404, 409].contains(&status.code)

@@ -1,5 +1,5 @@
-//! Every kind that is read or watched: how its resource is called, where its objects stand, and which
-//! requests about them are put before the webhook.
+//! Table of the kinds that firebreak reads or watches: resource name, scope, and which requests are
+//! sent to the webhook.
 
 use Guard::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Workflow, Workload};
 use Scope::{Any, Cluster, Namespaced};
@@ -7,7 +7,7 @@ use Scope::{Any, Cluster, Namespaced};
 use super::unguarded::UNGUARDED;
 use crate::policy::spec::GROUP;
 
-/// Stands for every kind, or every resource, of a group.
+/// Wildcard for every kind or resource of a group.
 pub const ANY: &str = "*";
 
 /// A kind and its resource.
@@ -17,27 +17,27 @@ pub struct Resource {
     pub group: &'static str,
     /// Kind, or [`ANY`].
     pub kind: &'static str,
-    /// The word of the path, or [`ANY`].
+    /// Plural resource name, or [`ANY`].
     pub plural: &'static str,
-    /// Where its objects stand.
+    /// Whether objects are namespaced or cluster-scoped.
     pub scope: Scope,
-    /// Which requests are put before the webhook.
+    /// Class of the kind, which determines the requests that are sent to the webhook.
     pub guard: Guard,
 }
 
-/// Where the objects of a kind stand.
+/// Scope of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// In namespaces.
+    /// Namespaced.
     Namespaced,
-    /// Beside them.
+    /// Cluster-scoped.
     Cluster,
-    /// It depends.
+    /// Either scope.
     Any,
 }
 
 impl Scope {
-    /// The word of rules of webhooks.
+    /// Returns the value of `scope` in a webhook rule.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -48,32 +48,33 @@ impl Scope {
     }
 }
 
-/// What the objects of a kind are to the guard.
+/// Class of a kind for the validating webhook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guard {
     /// Objects of chaos tools.
     Chaos,
     /// NetworkPolicies, which may be chaos.
     Network,
-    /// Policies of network plugins and meshes, which are looked at when they say that they are chaos.
+    /// Policies of network plugins and service meshes, judged only if they are declared as chaos.
     Foreign,
-    /// Programs that run to their end: what says that it is chaos is chaos.
+    /// Pods, Jobs and CronJobs, which run to completion. One that is declared as chaos counts as
+    /// chaos.
     Program,
-    /// What makes pods for good.
+    /// Workloads that keep pods running.
     Workload,
-    /// Nodes, of which changes are judged.
+    /// Nodes, whose updates are judged.
     Node,
-    /// What others are judged by.
+    /// firebreak's configuration: policies, exemptions and backup defaults.
     Rule,
-    /// What firebreak is to carry out.
+    /// Experiments that firebreak runs itself.
     Sanction,
-    /// Known, and never in the way.
+    /// Kinds that are never sent to the webhook.
     Unguarded,
     /// Argo workflows and their templates, most of which are not chaos.
     Workflow,
 }
 
-/// Kind, resource, and where its objects stand.
+/// Kind, plural resource name and scope.
 pub(crate) type Row = (&'static str, &'static str, Scope);
 
 const TABLE: &[(&str, Guard, &[Row])] = &[
@@ -256,7 +257,7 @@ const TABLE: &[(&str, Guard, &[Row])] = &[
     ),
 ];
 
-/// Every kind that is known, in the order of the tables.
+/// Returns every known kind, in table order.
 pub fn resources() -> impl Iterator<Item = Resource> {
     let rows = |(group, guard, rows): (&'static str, Guard, &'static [Row])| {
         rows.iter().map(move |&(kind, plural, scope)| Resource {
@@ -273,8 +274,8 @@ pub fn resources() -> impl Iterator<Item = Resource> {
     TABLE.iter().copied().chain(others).flat_map(rows)
 }
 
-/// The resources of a kind: its own, that of its whole group, or, of a group that is known kind by
-/// kind, each of them.
+/// Returns the resources for a kind: its own entry, or else the wildcard entry of its group. For
+/// the kind [`ANY`] in a group without a wildcard entry, returns all entries of the group.
 #[must_use]
 pub fn of_kind(group: &str, kind: &str) -> Vec<Resource> {
     let of_group = resources().filter(|row| row.group == group);

@@ -1,5 +1,5 @@
-//! The database or workload that a run is aimed at, as it is now: which pods belong to it is known from the
-//! watch, and what each of them is, is asked of the API server itself.
+//! Observes the database or workload that a run targets. Membership comes from the watch cache, and
+//! the state of each pod is read from the API server.
 
 use std::collections::BTreeSet;
 
@@ -15,13 +15,13 @@ use crate::run::observed::{Member, Sight, Subject};
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::spec::status::PinnedPod;
 
-/// From how many members on they are listed, and not asked for one by one.
+/// Above this number of members, pods are listed instead of fetched one by one.
 const MANY: usize = 16;
 
-/// Which database or workload is meant, from a namespace.
+/// Finds the target of an experiment. `namespace` is the default for a target that names none.
 ///
 /// # Errors
-/// When it is not in the cluster, or the cluster is not known; a phrase.
+/// Returns a message if the target does not exist or the inventory is unavailable.
 pub(crate) fn find(
     spec: &SanctionedExperimentSpec,
     namespace: &str,
@@ -30,18 +30,21 @@ pub(crate) fn find(
     if let Some(why) = inventory.unavailable() {
         return Err(why.to_owned());
     }
-    let subject = spec.aimed_at().ok_or("it is aimed at nothing")?;
+    let subject = spec
+        .aimed_at()
+        .ok_or("neither spec.database nor spec.workload is set")?;
     let place = subject.namespace.as_deref().unwrap_or(namespace);
     let mut groups = inventory.groups_in(place);
     let found = groups.find(|(_, group)| is_meant(subject, group));
     let (id, group) = found.ok_or_else(|| missing(subject, place, inventory))?;
     if spec.database.is_some() && group.database.is_none() {
-        return Err(format!("{group} is no database that is known"));
+        return Err(format!("{group} is not a supported database"));
     }
     Ok(id)
 }
 
-/// Why nothing is found by this: there is no such thing, or it has units, of which one is to be named.
+/// Explains why no group matches: the target does not exist, or it has units and `unit` must name
+/// one.
 fn missing(subject: &SubjectSpec, place: &str, inventory: &Inventory) -> String {
     let SubjectSpec { kind, name, .. } = subject;
     let has = |group: &Group| {
@@ -56,15 +59,15 @@ fn missing(subject: &SubjectSpec, place: &str, inventory: &Inventory) -> String 
     let units = units.filter(|group| !group.unit.is_empty() && has(group));
     let units: Vec<&str> = units.map(|group| group.unit.as_str()).collect();
     match units.as_slice() {
-        [] => format!("{kind} {place}/{name} is not in the cluster"),
+        [] => format!("{kind} {place}/{name} does not exist"),
         units => {
             let units = units.join(", ");
-            format!("{kind} {place}/{name} has units, and `unit` is to name one of them: {units}")
+            format!("{kind} {place}/{name} has units; set `unit` to one of: {units}")
         }
     }
 }
 
-/// Whether a group is the one that is named.
+/// Whether `group` is the one that `subject` names.
 fn is_meant(subject: &SubjectSpec, group: &Group) -> bool {
     let (kind, api_group) = subject.kind_and_group();
     group.kind == kind
@@ -73,7 +76,7 @@ fn is_meant(subject: &SubjectSpec, group: &Group) -> bool {
         && group.unit == subject.unit.as_deref().unwrap_or_default()
 }
 
-/// It, as it is now.
+/// Observes the current state of the target.
 pub(crate) async fn look(
     reach: &Reach,
     spec: &SanctionedExperimentSpec,
@@ -93,14 +96,14 @@ pub(crate) async fn look(
                 ..subject(spec, group, members.collect())
             })
         }
-        Err(failure) => Sight::Blind(format!("its members cannot be read: {failure}")),
+        Err(failure) => Sight::Blind(format!("failed to read the pods of the target: {failure}")),
     }
 }
 
 fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>) -> Subject {
     let database = group.database.as_deref();
     let paused = database.is_some_and(|it| it.paused);
-    let paused = paused.then(|| "it is paused".to_owned());
+    let paused = paused.then(|| "the database is paused".to_owned());
     Subject {
         size: group.size,
         minimum: minimum(spec, group),
@@ -118,7 +121,8 @@ fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>)
     }
 }
 
-/// How often the spec of a database was changed. The operator of MariaDB writes into it who the primary is.
+/// Returns the `metadata.generation` of a database. Returns `None` for MariaDB, whose operator
+/// writes the current primary into the spec.
 pub(crate) fn generation(group: &Group, beside: &Beside) -> Option<i64> {
     if group.kind == "MariaDB" {
         return None;
@@ -128,7 +132,7 @@ pub(crate) fn generation(group: &Group, beside: &Beside) -> Option<i64> {
     all.iter().find(named)?.generation()
 }
 
-/// How many of its members must be healthy.
+/// Returns the minimum number of healthy members.
 pub(crate) fn minimum(spec: &SanctionedExperimentSpec, group: &Group) -> u32 {
     if let Some(count) = spec.safety.min_healthy {
         return count.of(group.size);
@@ -139,7 +143,8 @@ pub(crate) fn minimum(spec: &SanctionedExperimentSpec, group: &Group) -> u32 {
     }
 }
 
-/// Whether a member is the primary, or may be: where nothing tells which it is, each of them is.
+/// Whether a member is or may be the primary. If the primary is unknown, every member counts as
+/// one.
 pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
     match &database.writer {
         Writer::Known(writers) => writers.contains(&pod),
@@ -148,7 +153,7 @@ pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
     }
 }
 
-/// These pods as they are stored now, without those that are gone.
+/// Fetches the current state of these pods, omitting those that are gone.
 async fn pods(
     reach: &Reach,
     inventory: &Inventory,
@@ -166,7 +171,7 @@ async fn pods(
     Ok(found?.into_iter().flatten().collect())
 }
 
-/// The same of many, by one list of each namespace.
+/// Fetches many pods with one list request per namespace.
 async fn listed(
     reach: &Reach,
     inventory: &Inventory,
@@ -186,25 +191,25 @@ async fn listed(
     Ok(found)
 }
 
-/// A member as it is now.
+/// Builds a `Member` from a pod that was just fetched.
 fn member(inventory: &Inventory, id: PodId, object: &Object) -> Member {
     let pod = inventory.pod(id);
     let database = inventory.group(pod.group).database.as_deref();
     let primary = database.is_some_and(|it| is_primary(it, id));
     let mut member = of_pod(object, primary);
-    // A fault may hide behind readiness; what shows it is what the tool has recorded.
+    // A faulted pod can still be Ready. Only the records of the chaos tool show the fault then.
     member.hidden = member.ready && !pod.healthy && hides(inventory, id);
     member.ready &= !member.hidden;
     member
 }
 
-/// Whether a tool has recorded that this pod fails although it is ready.
+/// Whether a chaos tool has recorded an active fault in this pod.
 fn hides(inventory: &Inventory, id: PodId) -> bool {
     let mut active = inventory.active().iter();
     active.any(|it| it.records.as_ref().is_some_and(|held| held.contains(&id)))
 }
 
-/// What a pod says of itself.
+/// Builds a `Member` from the pod object alone.
 fn of_pod(object: &Object, primary: bool) -> Member {
     let statuses = object.at(&["status", "containerStatuses"]);
     let statuses = statuses.and_then(Value::as_array).into_iter().flatten();
@@ -224,7 +229,8 @@ fn of_pod(object: &Object, primary: bool) -> Member {
     }
 }
 
-/// The container in which a command runs where none is named: the one that the pod says, or its first.
+/// Returns the default container for commands: the one named by the pod's annotation, or else the
+/// first.
 fn container(pod: &Object) -> &str {
     let all = pod.at(&["spec", "containers"]).and_then(Value::as_array);
     let names = all.into_iter().flatten();
@@ -307,7 +313,7 @@ mod tests {
             find(&spec(&json!({"database": named})), "db", &world)
         };
         assert!(aimed(json!("rs0")).is_ok());
-        let why = "PerconaServerMongoDB db/m has units, and `unit` is to name one of them: rs0";
+        let why = "PerconaServerMongoDB db/m has units; set `unit` to one of: rs0";
         assert_eq!(aimed(Value::Null), Err(why.to_owned()));
     }
 

@@ -1,4 +1,4 @@
-//! Our kinds as they are stored, and as the core wants them.
+//! Parses stored ExperimentRuns and SanctionedExperiments into the types of the run state machine.
 
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
@@ -18,45 +18,45 @@ use crate::run::spec::sanctioned::{ApprovalWord, SanctionedExperimentSpec};
 use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, PhaseWord};
 use crate::run::state::{FINALIZER, Run, STOP_REASON};
 
-/// The version of our kinds.
+/// API version of firebreak's kinds.
 const VERSION: &str = "v1alpha1";
-/// The kind of what ends them.
+/// Kind of the object that aborts runs.
 pub(crate) const STOP: &str = "EmergencyStop";
-/// The annotation of a run with the generation of the experiment that it is of.
+/// Annotation of a run that holds the generation of its SanctionedExperiment.
 pub(crate) const GENERATION: &str = "firebreak.dev/generation";
-/// The annotation of a run that somebody has asked for, with when that was.
+/// Annotation that holds the time at which a user requested a run.
 pub(crate) const ASKED_FOR: &str = "firebreak.dev/asked-for";
 
-/// All objects of one of our kinds.
+/// Lists all objects of one of firebreak's kinds, from the API server's watch cache.
 pub(crate) async fn all(reach: &Reach, of: &str) -> Result<Vec<Object>, Failure> {
     let of = kind((GROUP, VERSION), of, "");
     reach.list(&of, "", Age::AtHand).await
 }
 
-/// How one of our objects is named.
+/// Returns a reference to an object of one of firebreak's kinds.
 pub(crate) fn own(of: &str, (namespace, name): (&str, &str)) -> ObjectRef {
     named((GROUP, VERSION), of, (namespace, name))
 }
 
-/// How the chaos object of a run is named.
+/// Returns a reference to the chaos object of a run.
 pub(crate) fn reference(it: &ChaosObject) -> ObjectRef {
     let api = group_version(&it.api_version);
     named(api, &it.kind, (&it.namespace, &it.name))
 }
 
-/// A run as it is stored.
+/// An ExperimentRun as stored in the API server.
 #[derive(Debug, Clone)]
 pub(crate) struct Stored {
-    /// The object.
+    /// The raw object.
     pub(crate) object: Object,
-    /// What was asked for.
+    /// The parsed spec.
     pub(crate) spec: ExperimentRunSpec,
-    /// All that is known of it.
+    /// The parsed status.
     pub(crate) status: ExperimentRunStatus,
 }
 
 impl Stored {
-    /// Reads one.
+    /// Parses an ExperimentRun.
     pub(crate) fn read(object: Object) -> Result<Self, String> {
         let status = object.value().get("status").filter(|it| !it.is_null());
         let spec = object.value().get("spec");
@@ -83,12 +83,12 @@ impl Stored {
         self.object.uid().unwrap_or_default()
     }
 
-    /// The version it was stored in.
+    /// Returns the `resourceVersion`.
     pub(crate) fn version(&self) -> &str {
         version(&self.object)
     }
 
-    /// The finalizers on it.
+    /// Returns `metadata.finalizers`.
     pub(crate) fn finalizers(&self) -> Vec<&str> {
         let list = self.object.at(&["metadata", "finalizers"]);
         let list = list.and_then(Value::as_array).into_iter().flatten();
@@ -99,7 +99,7 @@ impl Stored {
         self.finalizers().contains(&FINALIZER)
     }
 
-    /// Whether nothing is left to be done for it.
+    /// Whether the run is closed and its finalizer is removed.
     pub(crate) fn is_over(&self) -> bool {
         self.status.phase == PhaseWord::Closed && !self.is_held()
     }
@@ -108,37 +108,37 @@ impl Stored {
         created(&self.object).unwrap_or(Timestamp::UNIX_EPOCH)
     }
 
-    /// When somebody asked for it. A copy, such as one that comes back with a backup of its namespace, is as old as the run
-    /// that it was made of: what that did is not to be done again.
+    /// Returns the time at which the run was requested. A copy, such as one restored from a backup
+    /// of its namespace, keeps the time of the original, so that the fault is not injected again.
     fn asked_for(&self) -> Timestamp {
         let first = self.object.annotation(ASKED_FOR);
         let first: Option<Timestamp> = first.and_then(|it| it.parse().ok());
         first.map_or(self.created(), |first| first.min(self.created()))
     }
 
-    /// The experiment as it was when the run was made.
+    /// Returns the experiment spec that was frozen when the run was created.
     pub(crate) fn experiment(&self) -> Option<&SanctionedExperimentSpec> {
         self.spec.frozen.as_deref()
     }
 }
 
-/// The version an object was stored in.
+/// Returns the `resourceVersion` of an object.
 pub(crate) fn version(object: &Object) -> &str {
     let version = object.at(&["metadata", "resourceVersion"]);
     version.and_then(Value::as_str).unwrap_or_default()
 }
 
-/// What one of our objects tells of itself; nothing where that cannot be read.
+/// Parses the status of an object. Returns the default if it is missing or invalid.
 pub(crate) fn status<T: DeserializeOwned + Default>(object: &Object) -> T {
     let status = object.value().get("status").cloned();
     let status = status.and_then(|it| serde_json::from_value(it).ok());
     status.unwrap_or_default()
 }
 
-/// A sanctioned experiment that can be run.
+/// Compiles a SanctionedExperiment.
 ///
 /// # Errors
-/// All that is wrong with it, in one phrase.
+/// Returns all validation errors, joined into one message.
 pub(crate) fn compile(object: &Object, around: &Surroundings) -> Result<Sanctioned, String> {
     Sanctioned::compile(object, around).map_err(|wrong| {
         let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
@@ -146,7 +146,7 @@ pub(crate) fn compile(object: &Object, around: &Surroundings) -> Result<Sanction
     })
 }
 
-/// When an object was made.
+/// Returns the `creationTimestamp` of an object.
 pub(crate) fn created(object: &Object) -> Option<Timestamp> {
     let created = object.at(&["metadata", "creationTimestamp"])?.as_str()?;
     created.parse().ok()
@@ -157,8 +157,9 @@ fn part<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Result<T, St
     serde_json::from_value(value).map_err(|error| format!("{field}: {error}"))
 }
 
-/// What was asked for, where another version has frozen an experiment that this one cannot read. What is left of that says
-/// only whom it is aimed at: nothing can be done by it, and what is in effect is ended.
+/// Parses the spec of a run whose experiment was frozen by another firebreak version and cannot be
+/// parsed by this one. Only the target is retained: nothing can be injected from it, and an active
+/// fault is reverted.
 fn of_another_version(spec: &Value) -> Option<ExperimentRunSpec> {
     let frozen = spec.get("frozen")?;
     let (database, workload) = (frozen.get("database"), frozen.get("workload"));
@@ -167,21 +168,21 @@ fn of_another_version(spec: &Value) -> Option<ExperimentRunSpec> {
     serde_json::from_value(spec).ok()
 }
 
-/// A run with what it is to do.
+/// A stored run with its compiled plan.
 #[derive(Debug, Clone)]
 pub(crate) struct Open {
-    /// As it is stored.
+    /// The run as stored.
     pub(crate) stored: Stored,
-    /// As the core wants it.
+    /// The run as input to the state machine.
     pub(crate) run: Run,
-    /// What its user wrote.
+    /// The frozen experiment spec.
     pub(crate) spec: SanctionedExperimentSpec,
-    /// What it is to do, or why that cannot be read any more.
+    /// The compiled experiment, or the reason why it no longer compiles.
     pub(crate) sanctioned: Result<Sanctioned, String>,
 }
 
 impl Open {
-    /// A run whose experiment is frozen.
+    /// Loads a run. Returns `None` if its experiment is not frozen yet.
     pub(crate) fn of(stored: Stored, around: &Surroundings) -> Option<Self> {
         let spec = stored.experiment()?.clone();
         let sanctioned = compiled(&stored, around);
@@ -191,7 +192,8 @@ impl Open {
         };
         let plan = match &sanctioned {
             Ok(sanctioned) => sanctioned.plan.clone(),
-            // What it may have injected has to be ended whatever it was meant to be.
+            // Any fault that the run injected must be reverted, even if its experiment no longer
+            // compiles.
             Err(_) => Plan::of(&spec, &nothing(&stored)),
         };
         let run = Run {
@@ -217,7 +219,8 @@ impl Open {
     }
 }
 
-/// What is frozen in a run, read as it is stored: so it is told what another version has written there.
+/// Compiles the frozen experiment from the raw object, so that fields written by another version
+/// are reported.
 fn compiled(stored: &Stored, around: &Surroundings) -> Result<Sanctioned, String> {
     let value = json!({
         "apiVersion": format!("{GROUP}/{VERSION}"),
@@ -229,7 +232,7 @@ fn compiled(stored: &Stored, around: &Surroundings) -> Result<Sanctioned, String
     compile(&object, around)
 }
 
-/// An experiment that does nothing.
+/// Returns an experiment without faults.
 fn nothing(stored: &Stored) -> crate::fault::Experiment {
     native::experiment(&NativeSpec::default(), stored.object.reference(), &[])
 }

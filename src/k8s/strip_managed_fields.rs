@@ -1,5 +1,5 @@
-//! Objects off the wire without what no decision needs: managed fields are passed over while reading, and never
-//! held. They are a good part of an object, and nothing in them says what it does.
+//! Deserializes objects without `managedFields`, which are skipped while parsing and never held in
+//! memory. They are a large part of an object, and no verdict depends on them.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -8,11 +8,11 @@ use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
-/// An object without managed fields.
+/// An object without `managedFields`.
 pub(crate) struct Kept(pub(crate) Value);
 
-/// The same of an object that is stored already. Where it is nested deeper than can be read a word stands instead:
-/// one field that somebody filled so must not hide the rest, nor other objects.
+/// A stored object without `managedFields`. Values nested beyond `MAX_DEPTH` are replaced by a
+/// placeholder string, so that one such field cannot hide the rest of the object, or other objects.
 pub(crate) struct Cut(pub(crate) Value);
 
 impl<'de> Deserialize<'de> for Kept {
@@ -29,7 +29,7 @@ impl<'de> Deserialize<'de> for Cut {
     }
 }
 
-/// Reads an object, each of its fields as a `V`.
+/// Visits an object, deserializing each field as a `V`.
 struct Whole<V>(PhantomData<V>);
 
 impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Whole<V> {
@@ -52,7 +52,7 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Whole<V> {
     }
 }
 
-/// Reads the metadata of an object without managed fields, each other field as a `V`.
+/// Visits `metadata`, skipping `managedFields` and deserializing each other field as a `V`.
 struct Metadata<V>(PhantomData<V>);
 
 impl<'de, V: Deserialize<'de> + Into<Value>> DeserializeSeed<'de> for Metadata<V> {
@@ -83,13 +83,15 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Metadata<V> {
     }
 }
 
-/// How often a field may nest. `serde_json` reads no more than 127 levels, of which a list and its object take some.
+/// Maximum nesting depth of a field. `serde_json` reads at most 127 levels, and the enclosing list
+/// and object use some of them.
 const DEEPEST: u8 = 120;
 
-/// What stands for what is nested deeper. No reader takes a text for a map or a list.
-const TOO_DEEP: &str = "nested too deep to be read";
+/// Placeholder for a value beyond `MAX_DEPTH`. No reader accepts a string in place of a map or a
+/// list.
+const TOO_DEEP: &str = "nested too deeply to parse";
 
-/// A value without what is nested too deep.
+/// A value truncated at `MAX_DEPTH`.
 struct Shallow(Value);
 
 impl From<Shallow> for Value {
@@ -105,7 +107,7 @@ impl<'de> Deserialize<'de> for Shallow {
     }
 }
 
-/// Reads a value that may nest so many times more.
+/// Deserializes a value with this many levels of nesting left.
 struct Within(u8);
 
 impl<'de> DeserializeSeed<'de> for Within {

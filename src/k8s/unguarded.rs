@@ -1,11 +1,11 @@
-//! The kinds that are watched or may be, of which no request is put before the webhook.
+//! Kinds that are or may be watched, but whose requests are never sent to the webhook.
 
 use super::resources::Row;
 use crate::policy::spec::GROUP;
 
 use super::resources::Scope::{Cluster, Namespaced};
 
-/// API group, and its kinds.
+/// API groups and their kinds.
 pub(crate) const UNGUARDED: &[(&str, &[Row])] = &[
     ("argoproj.io", &[("Rollout", "rollouts", Namespaced)]),
     (
@@ -173,6 +173,7 @@ pub(crate) const UNGUARDED: &[(&str, &[Row])] = &[
             ("Schedule", "schedules", Namespaced),
         ],
     ),
-    // Written by the answer to a request, which must not ask for another.
+    // The webhook writes these while it handles a request, which must not trigger another admission
+    // request.
     (GROUP, &[("BlastLedger", "blastledgers", Namespaced)]),
 ];

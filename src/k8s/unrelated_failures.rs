@@ -1,11 +1,13 @@
-//! What a database needs beside its members, and what of that fails although nobody has touched it: the nodes that they
-//! run on, and its other units, such as its proxies. Nothing in Kubernetes tells which pods serve a volume, so that
-//! whoever depends on a storage has a probe ask for it.
+//! Detects failures in the dependencies of a database that the experiment did not cause: the nodes
+//! of its members, and its other units, such as proxies.
+//!
+//! Kubernetes does not expose which pods serve a volume, so storage has to be checked with a probe.
 
 use crate::inventory::{GroupId, Inventory, Pod};
 use crate::run::spec::status::PinnedPod;
 
-/// What fails, a phrase. The nodes of those that an experiment is pinned to are its own affair.
+/// Describes an unrelated failure, if there is one. Nodes of pinned pods are ignored, because the
+/// experiment may affect them.
 pub(crate) fn failing(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Option<String> {
     node(inventory, id, pinned).or_else(|| beside(inventory, id))
 }
@@ -19,8 +21,8 @@ fn node(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Option<Stri
     })
 }
 
-/// By which labels pods say of which database they are the proxies: one whose value its members have too, and one with a
-/// word for what they are.
+/// Labels that identify the proxies of a database: a label whose value they share with its members,
+/// a role label, and the values of the role label that mean proxy.
 const PROXIES: [(&str, &str, &[&str]); 4] = [
     (
         "app.kubernetes.io/instance",
@@ -36,7 +38,7 @@ const PROXIES: [(&str, &str, &[&str]); 4] = [
     ),
 ];
 
-/// Another unit of the same database, or its proxies, of which no pod is healthy.
+/// Describes another unit of the database, or a group of its proxies, that has no healthy pod.
 fn beside(inventory: &Inventory, id: GroupId) -> Option<String> {
     let group = inventory.group(id);
     let member = inventory.pod(*group.members.first()?);
@@ -71,7 +73,8 @@ mod tests {
     use crate::inventory::Origin;
     use crate::object::Object;
 
-    /// A StatefulSet with a pod on each of these nodes, of which it is told whether they are ready.
+    /// Builds a StatefulSet with one pod per node. `nodes` holds the status of each node's Ready
+    /// condition.
     fn world(nodes: &[&str]) -> Inventory {
         let labels = json!({"app": "ledger"});
         let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
@@ -147,7 +150,7 @@ mod tests {
                 .find(|it| it.1.database.is_some() == database)?;
             failing(&world, id, &[])
         };
-        // Who hits the proxies themselves hits nothing else by that.
+        // If the proxies are the target, their own failure is not unrelated.
         assert_eq!(of(false, ["False", "False"]), None);
         let found = |proxies| of(true, proxies);
         assert_eq!(found(["True", "False"]), None);

@@ -1,4 +1,4 @@
-//! What verdicts are made of at one instant, and where it is to be had.
+//! Snapshot of the inputs of a verdict, and the trait that provides it.
 
 use std::sync::Arc;
 
@@ -9,33 +9,33 @@ use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::PolicySet;
 
-/// What verdicts are made of at one instant.
+/// Snapshot of the cluster state and the policies.
 #[derive(Debug, Clone)]
 pub struct View {
-    /// The cluster; one that says why it is not available, where it is not.
+    /// The cluster state. If it is unavailable, the inventory holds the reason.
     pub inventory: Arc<Inventory>,
-    /// What is permitted.
+    /// The policies and exemptions in force.
     pub policies: Arc<PolicySet>,
 }
 
-/// Where the present view is to be had. Asking costs next to nothing.
+/// Source of the current view. Calls are cheap.
 pub trait Outlook: Send + Sync {
-    /// The view, as it is good for at `now`: a cluster that has not been seen for too long is not
-    /// available in it.
+    /// Returns the view at `now`. If the cache is stale, its inventory is unavailable.
     fn view(&self, now: Timestamp) -> View;
 
-    /// What backups of databases depend on; where nobody says otherwise, nothing of it is known.
+    /// Returns the objects that backups depend on. Unavailable by default.
     fn beside(&self) -> Arc<Beside> {
-        Arc::new(Beside::unknown("nobody looks at the cluster"))
+        Arc::new(Beside::unknown("the cluster is not being watched"))
     }
 
-    /// Every object that is kept itself: all that may be chaos is among them, and all that others are judged by.
+    /// Returns the objects that are cached in full. They include all potential chaos objects,
+    /// policies and exemptions.
     fn whole(&self) -> Arc<Vec<Arc<Object>>> {
         Arc::default()
     }
 }
 
-/// A view that stays.
+/// A fixed view.
 impl Outlook for View {
     fn view(&self, _: Timestamp) -> View {
         self.clone()

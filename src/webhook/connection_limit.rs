@@ -1,14 +1,14 @@
-//! How many connections each address has, so that none can have them all.
+//! Counts open connections per IP address, so that one address cannot use them all.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The open connections, by address.
+/// Number of open connections per IP address.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Crowd(Arc<Mutex<BTreeMap<IpAddr, usize>>>);
 
-/// A connection, which counts for as long as this lives.
+/// Counts as one open connection until it is dropped.
 #[derive(Debug)]
 pub(super) struct Place {
     crowd: Crowd,
@@ -16,7 +16,7 @@ pub(super) struct Place {
 }
 
 impl Crowd {
-    /// Takes note of one more connection of an address; nothing where it has as many as it may have.
+    /// Registers a connection. Returns `None` if the address already has `max` connections.
     pub(super) fn enter(&self, of: IpAddr, most: usize) -> Option<Place> {
         let mut open = self.open();
         let count = open.get(&of).copied().unwrap_or(0);

@@ -1,8 +1,8 @@
-//! How often exemptions are used, in their status: every replica counts what it admits, and replaces only
-//! the version that it read.
+//! Writes usage counts into the status of Exemptions. Each replica counts the requests that it
+//! admits, and updates the status with a `resourceVersion` precondition.
 //!
-//! The count is for people, and no verdict depends on it. So nobody waits for it: it is written beside the
-//! answers, and later where the API server is away.
+//! The count is informational and no verdict depends on it. It is written in the background, and
+//! retried later if the API server is unavailable.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -20,29 +20,29 @@ use crate::policy::spec::values::Moment;
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
 
-/// How many admitted requests may wait to be counted.
+/// Maximum number of admitted requests that are queued for counting.
 const WAITING: usize = 1024;
-/// How often a write is tried that others come before.
+/// Maximum number of attempts when a write conflicts.
 const TRIES: u32 = 8;
-/// The longest pause before another try.
+/// Maximum delay before a retry after a conflict.
 const PAUSE: Duration = Duration::from_millis(50);
-/// How long one count may take.
+/// Timeout for updating one Exemption.
 const BUDGET: Duration = Duration::from_secs(10);
-/// When what could not be written is tried again.
+/// Interval at which failed writes are retried.
 const AGAIN: Duration = Duration::from_secs(5);
 
-/// Where it is told what was admitted.
+/// Handle for counting uses of Exemptions.
 #[derive(Debug, Clone)]
 pub struct Uses(mpsc::Sender<Used>);
 
-/// The exemptions that lifted something of one request, and when.
+/// Exemptions that waived a violation of one request, and the time of the request.
 #[derive(Debug)]
 struct Used {
     exemptions: BTreeSet<String>,
     at: Timestamp,
 }
 
-/// Uses of an exemption that are not written yet.
+/// Uses of an Exemption that are not written yet.
 #[derive(Debug, Clone, Copy)]
 struct Tally {
     uses: u32,
@@ -50,13 +50,13 @@ struct Tally {
 }
 
 impl Uses {
-    /// A counter, and the work to be done for it.
+    /// Returns the counter and the future that writes the counts.
     pub fn of(client: Client) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (sender, used) = mpsc::channel(WAITING);
         (Self(sender), work(used, Api::all(client)))
     }
 
-    /// Counts the exemptions without which this request would not have been admitted so.
+    /// Counts the Exemptions that waived violations of an admitted request. Ignores dry runs.
     pub fn count(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
         let violations = verdict.violations.iter();
         let exemptions = violations.filter_map(|it| it.exempted_by.clone());
@@ -69,12 +69,12 @@ impl Uses {
             metrics().count(Family::Exempted, &[exemption]);
         }
         if self.0.try_send(Used { exemptions, at }).is_err() {
-            tracing::warn!("a use of exemptions is not counted: too many wait for that");
+            tracing::warn!("failed to count Exemption use: queue is full");
         }
     }
 }
 
-/// Writes what is told until nobody is left to tell it.
+/// Writes queued uses until all senders are dropped.
 async fn work(mut used: mpsc::Receiver<Used>, exemptions: Api<Exemption>) {
     let mut pending = BTreeMap::new();
     loop {
@@ -100,7 +100,7 @@ fn add(pending: &mut BTreeMap<String, Tally>, Used { exemptions, at }: Used) {
     }
 }
 
-/// Writes what is pending; what could not be written is left.
+/// Writes the pending counts, and returns those that failed.
 async fn left(
     exemptions: &Api<Exemption>,
     pending: BTreeMap<String, Tally>,
@@ -108,9 +108,13 @@ async fn left(
     let mut left = BTreeMap::new();
     for (name, tally) in pending {
         let written = timeout(BUDGET, write(exemptions, &name, tally)).await;
-        let written = written.unwrap_or_else(|_| Err("no answer".to_owned()));
+        let written = written.unwrap_or_else(|_| Err("timed out".to_owned()));
         if let Err(why) = written {
-            tracing::warn!(exemption = name, why, "its uses could not be counted yet");
+            tracing::warn!(
+                exemption = name,
+                why,
+                "failed to update usage count of Exemption, will retry"
+            );
             left.insert(name, tally);
         }
     }
@@ -136,10 +140,10 @@ async fn write(exemptions: &Api<Exemption>, name: &str, tally: Tally) -> Result<
             Err(error) => return Err(error.to_string()),
         }
     }
-    Err(format!("others have written it {TRIES} times in a row"))
+    Err(format!("update conflicted {TRIES} times in a row"))
 }
 
-/// What becomes of the version of an exemption that was read, and of no other.
+/// Returns the status patch that adds `tally`, with a `resourceVersion` precondition.
 fn counted(exemption: &Exemption, tally: Tally) -> serde_json::Value {
     let before = exemption.status.clone().unwrap_or_default();
     let uses = before.uses.unwrap_or_default().saturating_add(tally.uses);

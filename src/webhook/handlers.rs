@@ -1,4 +1,4 @@
-//! The webhook: an AdmissionReview in, an AdmissionReview out.
+//! HTTP handlers of the validating and mutating webhooks.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -32,26 +32,26 @@ use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::Context;
 use crate::telemetry::{logging, metrics, traces};
 
-/// What the webhook judges with.
+/// State of the validating webhook.
 pub struct Guard {
-    /// The cluster, and what is permitted.
+    /// Source of the cached cluster state and policies.
     pub outlook: Arc<dyn Outlook>,
-    /// Where what is promised to experiments is kept; without it nothing is reserved.
+    /// Ledgers of reservations. If `None`, nothing is reserved.
     pub ledgers: Option<Ledgers>,
-    /// Where it is counted how often exemptions are used; without it nobody counts.
+    /// Counts uses of Exemptions, if set.
     pub uses: Option<Uses>,
-    /// What tells the chaos objects of runs from those that only say so; without it nobody asks.
+    /// Verifies objects that claim to belong to a run, if set.
     pub fence: Option<Fence>,
-    /// What writes down what is answered; without it nobody does.
+    /// Records reviews and their verdicts, if set.
     pub recorder: Option<Recorder>,
-    /// What tells people what was denied; without it nobody does.
+    /// Emits Events for denials, if set.
     pub denials: Option<Denials>,
-    /// The clock.
+    /// Source of the current time.
     pub now: Clock,
 }
 
 impl Guard {
-    /// One that judges and does nothing else.
+    /// Creates a webhook that only judges, with all optional parts disabled.
     #[must_use]
     pub fn new(outlook: Arc<dyn Outlook>, now: Clock) -> Self {
         Self {
@@ -65,7 +65,8 @@ impl Guard {
         }
     }
 
-    /// The verdict on a request, and what it was made of; where it permits one, what that may hit is reserved.
+    /// Returns the verdict on a request and its inputs. If an experiment is admitted, its possible
+    /// targets are reserved.
     async fn verdict(
         &self,
         request: &Request,
@@ -88,16 +89,23 @@ impl Guard {
         (verdict, basis)
     }
 
-    /// The verdict on what is not for the judge alone, and who gave it.
+    /// Runs the validators that take precedence over `judge`. Returns the verdict of the one that
+    /// applies, and a description of it for recordings.
     async fn of_others(&self, request: &Request) -> Option<(Verdict, &'static str)> {
         if let Some(verdict) = super::backup::verdict(request, || self.outlook.beside()) {
-            return Some((verdict, "it was held against the schemas of databases"));
+            return Some((
+                verdict,
+                "the request was validated against the schemas of databases",
+            ));
         }
         if let Some(verdict) = super::run::verdict(request, (&*self.outlook, &self.now)).await {
-            return Some((verdict, "it was held against experiments and their runs"));
+            return Some((
+                verdict,
+                "the request was validated against experiments and their runs",
+            ));
         }
         let fenced = self.fence.as_ref()?.verdict(request).await?;
-        Some((fenced, "it says that it is of a run"))
+        Some((fenced, "the object claims to belong to a run"))
     }
 
     async fn judged(
@@ -133,7 +141,7 @@ impl Guard {
     }
 }
 
-/// The span of whoever asks, where spans are sent.
+/// Trace context from the `traceparent` header, if tracing is enabled.
 struct Asker(Option<Context>);
 
 impl<S: Sync> FromRequestParts<S> for Asker {
@@ -157,15 +165,15 @@ pub(crate) fn with_controllers(routes: Router, controllers: Controllers) -> Rout
     routes.layer(Extension(Arc::new(controllers)))
 }
 
-/// What gives databases backups.
+/// State of the mutating webhook, which adds backup defaults to databases.
 pub struct Giver {
-    /// What is known of the cluster.
+    /// Source of the cached cluster state.
     pub outlook: Arc<dyn Outlook>,
-    /// Who answers.
+    /// Computes the JSON Patch.
     pub injector: Arc<Injector>,
 }
 
-/// The route: `POST /mutate`.
+/// Returns the router for `POST /mutate`.
 pub fn giving(giver: Arc<Giver>) -> Router {
     Router::new()
         .route("/mutate", post(mutate))
@@ -187,7 +195,7 @@ async fn mutate(
         Ok((uid, request)) => return given(&giver, controllers, (asker, uid), &request).await,
         Err(problem) => problem,
     };
-    // A database that is not understood here may be one to its operator.
+    // Allow the request: the operator may accept a database that firebreak cannot parse.
     metrics().count(Family::Refused, &["mutate"]);
     match review::uid(&body) {
         Some(uid) => reply(&review::untouched(uid, &problem)),
@@ -207,7 +215,7 @@ async fn given(
     if let Some(controllers) = controllers.filter(|_| injection.left.is_none())
         && controllers.is_operator(request).await
     {
-        let message = format!("{} is its operator", request.user.name);
+        let message = format!("{} is the operator of this database", request.user.name);
         injection = Injection {
             left: Some(Left {
                 why: Why::Operator,
@@ -226,7 +234,7 @@ async fn given(
     }
 }
 
-/// The route: `POST /validate`.
+/// Returns the router for `POST /validate`.
 pub fn router(guard: Arc<Guard>) -> Router {
     Router::new()
         .route("/validate", post(validate))
@@ -246,7 +254,7 @@ async fn validate(
         Err(rejection) => return refused(rejection.status(), &rejection.body_text()),
     };
     match read(&body) {
-        // It computes, for microseconds: handing it to a thread of its own would take longer.
+        // Judging takes microseconds of CPU, less than a handoff to a blocking thread would.
         Ok((uid, request)) => {
             let began = Instant::now();
             let controllers = controllers.as_ref().map(|it| &*it.0);
@@ -271,7 +279,7 @@ async fn validate(
     }
 }
 
-/// Reads a review of which no more came than is read.
+/// Parses a review, rejecting a body that exceeds the size limit.
 fn read(body: &[u8]) -> Result<(String, Request), NotAReview> {
     if body.len() > LARGEST_BODY {
         return Err(NotAReview::Long(LARGEST_BODY));
@@ -286,7 +294,7 @@ fn reply(answer: &review::Answer) -> Response {
     }
 }
 
-/// What is said where there is not even a uid to answer to.
+/// Returns the HTTP error for a body that has no UID to respond to.
 fn unanswered(problem: &NotAReview) -> Response {
     let status = if matches!(problem, NotAReview::Long(_)) {
         StatusCode::PAYLOAD_TOO_LARGE

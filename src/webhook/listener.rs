@@ -1,4 +1,4 @@
-//! Connections: how they are accepted, what they may take, and how they end.
+//! Accepts connections, enforces their limits, and shuts them down gracefully.
 
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use tokio::time::timeout;
 use super::connection_limit::Crowd;
 use crate::tls::{Live, Protocol};
 
-/// The names in the certificate of whoever asks.
+/// Names in the client certificate.
 #[derive(Debug, Clone)]
 pub(super) struct Caller(pub(super) Arc<[String]>);
 
@@ -32,31 +32,31 @@ impl Caller {
     }
 }
 
-/// What a listener is doing.
+/// Lifecycle phase of a listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
-    /// It answers.
+    /// Serves requests.
     Serving,
-    /// It answers, and asks callers to go elsewhere.
+    /// Serves requests, but asks clients to close their connections.
     Leaving,
-    /// It accepts nobody, and finishes what is under way.
+    /// Accepts no new connections, and finishes the requests in flight.
     Closing,
 }
 
-/// What connections may take.
+/// Limits and timeouts of connections.
 #[derive(Debug, Clone, Copy)]
 pub struct Bounds {
-    /// How many are open at a time.
+    /// Maximum number of open connections.
     pub connections: usize,
-    /// How many of these one address may have: API servers may all come from one.
+    /// Maximum number of open connections per IP address. All API servers may share one address.
     pub of_one: usize,
-    /// For how long hands may be shaken.
+    /// Timeout of the TLS handshake.
     pub handshake: Duration,
-    /// For how long a request of HTTP/1.1 may take to say what it is, or an idle connection stays.
+    /// Timeout for reading HTTP/1.1 request headers, which also closes idle HTTP/1.1 connections.
     pub header: Duration,
-    /// For how long a connection of HTTP/2 stays on which nothing is asked.
+    /// Idle timeout of HTTP/2 connections.
     pub idle: Duration,
-    /// How many requests one connection may have open at a time.
+    /// Maximum number of concurrent requests per connection.
     pub streams: u32,
 }
 
@@ -73,20 +73,20 @@ impl Default for Bounds {
     }
 }
 
-/// The largest header of a request, in bytes.
+/// Maximum size of the request headers, in bytes.
 const LARGEST_HEADER: u16 = 16 * 1024;
 
-/// How much of a body may have come that nobody reads yet, in bytes. A connection of HTTP/2 takes as much for each of its
-/// requests: else those that wait for their turn would keep the others from being read.
+/// HTTP/2 flow-control window of a stream, in bytes. The connection window has this much for every
+/// stream, or queued requests would block the bodies of the others.
 const UNREAD: u32 = 64 * 1024;
 
-/// Whether the other side of an HTTP/2 connection is there is asked so often,
+/// Interval of HTTP/2 keep-alive pings.
 const KEEP_ALIVE: Duration = Duration::from_secs(30);
-/// and waited for so long.
+/// Timeout of an HTTP/2 keep-alive ping.
 const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long a connection of HTTP/1.1 that is idle stays open after the end: a request may be on its
-/// way. HTTP/2 tells the caller which requests were not taken.
+/// Time for which an idle HTTP/1.1 connection stays open at shutdown, since a request may be in
+/// transit. HTTP/2 tells the client which requests were not processed.
 const LINGER: Duration = Duration::from_secs(1);
 
 /// A socket that is bound but not served yet.
@@ -96,7 +96,7 @@ pub struct Listener {
     bounds: Bounds,
 }
 
-/// What every connection is given.
+/// State shared by all connections.
 #[derive(Clone)]
 struct Given {
     tls: Option<Arc<Live>>,
@@ -107,14 +107,16 @@ struct Given {
 }
 
 impl Listener {
-    /// Binds to `address`, port 0 takes a free one; over TLS where there is a certificate to present.
+    /// Binds to `address`. Port 0 selects a free port. Serves TLS if `tls` is set.
     ///
     /// # Errors
-    /// When the address is taken.
+    /// Fails if the address cannot be bound.
     pub fn bind(address: &str, tls: Option<Arc<Live>>, bounds: Bounds) -> anyhow::Result<Self> {
         let socket =
-            TcpListener::bind(address).with_context(|| format!("cannot listen on {address}"))?;
-        socket.set_nonblocking(true).context("socket")?;
+            TcpListener::bind(address).with_context(|| format!("failed to listen on {address}"))?;
+        socket
+            .set_nonblocking(true)
+            .context("failed to make the listening socket non-blocking")?;
         Ok(Self {
             socket,
             tls,
@@ -122,26 +124,29 @@ impl Listener {
         })
     }
 
-    /// Where it listens.
+    /// Returns the bound address.
     ///
     /// # Errors
-    /// When the socket is gone.
+    /// Fails if the socket is no longer valid.
     pub fn address(&self) -> anyhow::Result<SocketAddr> {
-        self.socket.local_addr().context("socket")
+        self.socket
+            .local_addr()
+            .context("failed to get the address of the listening socket")
     }
 
-    /// Serves until the phase is `Closing`, and then waits for what is under way, for `patience` at
-    /// most.
+    /// Serves until the phase is `Closing`, then waits up to `drain_timeout` for open connections
+    /// to finish.
     ///
     /// # Errors
-    /// When the socket cannot be served.
+    /// Fails if the socket cannot be registered with the runtime.
     pub async fn serve(
         self,
         router: Router,
         phase: watch::Receiver<Phase>,
         patience: Duration,
     ) -> anyhow::Result<()> {
-        let socket = tokio::net::TcpListener::from_std(self.socket).context("socket")?;
+        let socket = tokio::net::TcpListener::from_std(self.socket)
+            .context("failed to register the listening socket")?;
         let given = Given {
             tls: self.tls,
             bounds: self.bounds,
@@ -151,7 +156,7 @@ impl Listener {
         };
         let mut open = JoinSet::new();
         accept_until_closing(&socket, &given, &mut open).await;
-        // Who was let in by the kernel has sent a request, or is about to.
+        // Clients in the kernel's accept queue have sent a request, or are about to.
         while let Some(Ok(accepted)) = socket.accept().now_or_never() {
             begin(accepted, &given, &mut open);
         }
@@ -160,7 +165,7 @@ impl Listener {
         if timeout(patience, all).await.is_err() {
             tracing::warn!(
                 connections = open.len(),
-                "cut off: they took too long to end"
+                "timed out draining connections; closing them"
             );
         }
         Ok(())
@@ -178,8 +183,8 @@ async fn accept_until_closing(
             accepted = socket.accept(), if open.len() < given.bounds.connections => match accepted {
                 Ok(accepted) => begin(accepted, given, open),
                 Err(error) => {
-                    // Out of files, most likely: those that are open have to end first.
-                    tracing::warn!(%error, "a connection was not accepted");
+                    // Most likely out of file descriptors, so wait for open connections to end.
+                    tracing::warn!(%error, "failed to accept connection");
                     tokio::time::sleep(Duration::from_millis(50)).await;
                 }
             },
@@ -189,15 +194,15 @@ async fn accept_until_closing(
     }
 }
 
-/// Waits until the listener is to close; so it is when nobody is left to say so.
+/// Waits until the phase is `Closing` or its sender is dropped.
 async fn closing(phase: &mut watch::Receiver<Phase>) {
     let _ = phase.wait_for(|phase| *phase == Phase::Closing).await;
 }
 
-/// Serves a connection, unless its address has enough of them.
+/// Spawns a task to serve a connection, unless its address has reached the limit.
 fn begin((stream, from): (TcpStream, SocketAddr), given: &Given, open: &mut JoinSet<()>) {
     let Some(place) = given.crowd.enter(from.ip(), given.bounds.of_one) else {
-        tracing::debug!(%from, "a connection was refused: its address has enough of them");
+        tracing::debug!(%from, "rejected connection: too many connections from this address");
         return;
     };
     let given = given.clone();
@@ -208,7 +213,7 @@ fn begin((stream, from): (TcpStream, SocketAddr), given: &Given, open: &mut Join
 }
 
 async fn connection(stream: TcpStream, given: Given) {
-    // Where this fails, answers leave a little later.
+    // A failure only delays responses slightly.
     let _ = stream.set_nodelay(true);
     let Some(live) = &given.tls else {
         return run(stream, Protocol::Http1, given.router.clone(), &given).await;
@@ -221,8 +226,8 @@ async fn connection(stream: TcpStream, given: Given) {
             };
             run(secured.stream, secured.protocol, router, &given).await;
         }
-        Ok(Err(error)) => tracing::debug!(%error, "no handshake"),
-        Err(_) => tracing::debug!("a handshake took too long"),
+        Ok(Err(error)) => tracing::debug!(%error, "TLS handshake of connection failed"),
+        Err(_) => tracing::debug!("TLS handshake of connection timed out"),
     }
 }
 
@@ -251,19 +256,19 @@ where
         }
         () = idle(open, given.bounds.idle) => {
             connection.as_mut().graceful_shutdown();
-            // Who does not take part in that is cut off.
+            // Drop the connection if the client ignores the graceful shutdown.
             timeout(given.bounds.handshake, connection).await.unwrap_or(Ok(()))
         }
     };
     if let Err(error) = ended {
-        tracing::debug!(%error, "a connection was cut");
+        tracing::debug!(%error, "failed to serve connection");
     }
 }
 
-/// How many requests of a connection are under way.
+/// Number of requests in flight on a connection.
 type Requests = Arc<watch::Sender<usize>>;
 
-/// A request that is under way for as long as this lives.
+/// Counts as one request in flight until it is dropped.
 struct UnderWay(Requests);
 
 impl UnderWay {
@@ -284,13 +289,13 @@ async fn counted(State(requests): State<Requests>, request: Request, next: Next)
     next.run(request).await
 }
 
-/// Waits until nothing was asked for this long.
+/// Waits until the connection has had no request for `idle_timeout`.
 async fn idle(mut open: watch::Receiver<usize>, longest: Duration) {
     loop {
         let _ = open.wait_for(|open| *open == 0).await;
         match timeout(longest, open.changed()).await {
             Ok(Ok(())) => {}
-            // Whoever counts is gone with the connection.
+            // The sender was dropped with the connection.
             Ok(Err(_)) => std::future::pending().await,
             Err(_) => return,
         }

@@ -1,4 +1,5 @@
-//! What stands in front of the routes: who may ask, how many at a time, and how long it may take.
+//! Middleware in front of the handlers: authenticates callers, limits concurrency and body memory,
+//! and sets the deadline.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -20,66 +21,69 @@ use super::listener::{Caller, Phase};
 use crate::calendar::{format_duration, parse_duration};
 use crate::telemetry::metrics::{Family, metrics};
 
-/// The largest body that is read, in bytes. A change holds two objects, each of 1.5 MiB in etcd at most, which may
-/// take more as JSON, and what is said of them.
+/// Maximum size of a request body, in bytes. An update holds two objects of up to 1.5 MiB each in
+/// etcd, which can be larger as JSON, plus the rest of the review.
 pub const LARGEST_BODY: usize = 8 * 1024 * 1024;
 
-/// So much of a longer one comes here, which tells that it is longer.
+/// Size to which a longer body is truncated. The extra byte shows that it exceeded the limit.
 pub(super) const CUT_BODY: usize = LARGEST_BODY + 1;
 
-/// How many requests may be open at a time, bodies in memory included.
+/// Maximum number of requests in flight, including their buffered bodies.
 const PLACES: usize = 256;
 
-/// How many of the largest bodies may be in memory at a time, or as much of smaller ones: what is read from a body
-/// takes several times as much as the body.
+/// Memory budget for bodies, as a number of maximum-size bodies. A parsed body takes several times
+/// its size.
 const LARGE: usize = 4;
-/// How many bytes one permit stands for.
+/// Bytes per memory permit.
 const UNIT: usize = 1 << 10;
-/// The room for one of the largest bodies.
+/// Permits for a maximum-size body.
 const LARGEST: usize = CUT_BODY / UNIT + 1;
-/// Up to so many units a body is small. Small ones have the room of one of the largest for themselves: whoever waits for
-/// much room holds up all that wait behind.
+/// Maximum number of permits of a small body. Small bodies have their own budget, the size of one
+/// maximum-size body, because a request that waits for many permits blocks all requests behind it.
 const SMALL: u32 = 256;
 
-/// How long a body may take to come. The API server has it at hand, and others wait for the room that is kept for it.
+/// Timeout for reading a body. The API server has the body ready, and other requests wait for the
+/// memory that is reserved for it.
 const BODY: Duration = Duration::from_secs(5);
 
-/// How long the API server waits for an answer where it does not say, and at most.
+/// Webhook timeout to assume if the API server specifies none. `MAX_WEBHOOK_TIMEOUT` caps a
+/// specified one.
 const USUAL: Duration = Duration::from_secs(10);
 const LONGEST: Duration = Duration::from_secs(30);
 
-/// What stands in front of the routes.
+/// State of the middleware.
 pub struct Front {
     names: Vec<String>,
     places: Arc<Semaphore>,
-    /// What is left for small bodies and for large ones, in units.
+    /// Memory permits for small and for large bodies.
     room: [Arc<Semaphore>; 2],
     phase: watch::Receiver<Phase>,
-    /// What did not get an answer of the routes.
+    /// Counts of requests that got no response from a handler.
     pub refusals: Refusals,
 }
 
-/// How many requests did not get an answer of the routes, by why.
+/// Counts of requests that got no response from a handler, by cause.
 #[derive(Debug, Default)]
 pub struct Refusals {
-    /// The caller's certificate has another name.
+    /// The client certificate has no allowed name.
     pub name: AtomicU64,
-    /// There was no place left.
+    /// Too many requests were in flight.
     pub busy: AtomicU64,
-    /// The answer would have been late.
+    /// The request timed out.
     pub late: AtomicU64,
-    /// The program failed.
+    /// The handler panicked.
     pub panics: AtomicU64,
 }
 
 impl Front {
-    /// Lets in whoever has one of these names, or anybody where there are none.
+    /// Creates middleware that accepts clients with one of these certificate names, or all clients
+    /// if `names` is empty.
     #[must_use]
     pub fn new(names: Vec<String>, phase: watch::Receiver<Phase>) -> Self {
         Self::with_places(names, phase, PLACES)
     }
 
-    /// The same, with this many places.
+    /// Like [`Self::new`], with a custom limit of requests in flight.
     #[must_use]
     pub fn with_places(names: Vec<String>, phase: watch::Receiver<Phase>, places: usize) -> Self {
         Self {
@@ -91,7 +95,7 @@ impl Front {
         }
     }
 
-    /// Where a body of so many units waits for its room.
+    /// Returns the memory budget for a body that needs this many permits.
     fn room(&self, units: u32) -> Arc<Semaphore> {
         let [small, large] = &self.room;
         Arc::clone(if units <= SMALL { small } else { large })
@@ -103,7 +107,7 @@ impl Front {
     }
 }
 
-/// These routes, with this in front of them.
+/// Wraps a router in the middleware.
 pub fn before(front: Arc<Front>, router: Router) -> Router {
     router.layer(from_fn_with_state(front, pass))
 }
@@ -111,7 +115,7 @@ pub fn before(front: Arc<Front>, router: Router) -> Router {
 async fn pass(State(front): State<Arc<Front>>, request: Request, next: Next) -> Response {
     let version = request.version();
     let mut response = admit(&front, request, next).await;
-    // HTTP/2 has a frame for this, which is sent when the listener closes.
+    // HTTP/2 uses a GOAWAY frame instead, which is sent when the listener closes.
     if version < Version::HTTP_2 && *front.phase.borrow() > Phase::Serving {
         let close = HeaderValue::from_static("close");
         response.headers_mut().insert(header::CONNECTION, close);
@@ -119,12 +123,12 @@ async fn pass(State(front): State<Arc<Front>>, request: Request, next: Next) -> 
     response
 }
 
-/// Until when whoever asks can be told that a part of the answer was too slow.
+/// Deadline for the steps of a handler. It leaves time to respond that a step timed out.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Until(pub(super) Instant);
 
 impl Until {
-    /// Where whoever asks waits this long from now on.
+    /// Returns the deadline for a webhook timeout that starts now.
     fn within(given: Duration) -> Self {
         Self(Instant::now() + partly(given))
     }
@@ -140,7 +144,7 @@ impl<S: Sync> FromRequestParts<S> for Until {
 }
 
 async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
-    // Whoever asks has begun to wait: a body that comes slowly leaves less time for the answer.
+    // The caller's timeout is already running, so a slow body leaves less time for the response.
     let given = given(request.uri().query());
     request.extensions_mut().insert(Until::within(given));
     let refusals = &front.refusals;
@@ -148,14 +152,14 @@ async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
         unanswered(&refusals.name, "Name");
         return refused(
             StatusCode::FORBIDDEN,
-            "the caller's certificate has none of clientNames",
+            "the client certificate matches no name in clientNames",
         );
     }
     let Ok(place) = Arc::clone(&front.places).try_acquire_owned() else {
         unanswered(&refusals.busy, "Busy");
         let busy = refused(
             StatusCode::TOO_MANY_REQUESTS,
-            "too many requests at a time, try again",
+            "too many requests in flight, try again",
         );
         return ([(header::RETRY_AFTER, "1")], busy).into_response();
     };
@@ -163,10 +167,11 @@ async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
     let units = units(&request);
     let room = front.room(units);
     let answer = async {
-        // It is never closed.
+        // The semaphore is never closed.
         let room = room.acquire_many_owned(units).await.ok();
         let request = whole(request, refusals).await?;
-        // On its own, so that a failure ends this request alone, and what was begun is finished.
+        // Use a separate task, so that a panic fails only this request, and work that has started
+        // is finished even after a timeout.
         let answer = tokio::spawn(async move {
             let _held = (place, room);
             next.run(request).await
@@ -175,7 +180,7 @@ async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
             unanswered(&refusals.panics, "Failed");
             refused(
                 StatusCode::INTERNAL_SERVER_ERROR,
-                "firebreak failed on this request",
+                "internal error while handling the request",
             )
         })
     };
@@ -186,14 +191,15 @@ async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
     answer.unwrap_or_else(|refusal| refusal)
 }
 
-/// Takes note of a request that gets no answer of the routes. Where none is needed it goes ahead, and nobody else
-/// tells.
+/// Counts a request that gets no response from a handler. If the webhook fails open, the request is
+/// admitted and this is the only trace of it.
 fn unanswered(count: &AtomicU64, reason: &str) {
     count.fetch_add(1, Ordering::Relaxed);
     metrics().count(Family::Unanswered, &[reason]);
 }
 
-/// How much room the body of a request takes. One that does not say how long it is may be as long as any.
+/// Returns the memory permits that a body needs. A body of unknown length counts as the maximum
+/// size.
 fn units(request: &Request) -> u32 {
     let announced = request.body().size_hint().upper();
     let announced = announced.and_then(|bytes| usize::try_from(bytes).ok());
@@ -201,18 +207,22 @@ fn units(request: &Request) -> u32 {
     u32::try_from(bytes / UNIT + 1).unwrap_or(u32::MAX)
 }
 
-/// The request with its body, where that comes soon.
+/// Buffers the request body, within `BODY_READ_TIMEOUT`.
 async fn whole(request: Request, refusals: &Refusals) -> Result<Request, Response> {
     let read = timeout(BODY, read(request)).await;
     read.map_err(|_| {
         unanswered(&refusals.late, "Late");
-        let sentence = format!("the body did not come within {}", format_duration(BODY));
+        let sentence = format!(
+            "timed out reading the request body after {}",
+            format_duration(BODY)
+        );
         refused(StatusCode::INTERNAL_SERVER_ERROR, &sentence)
     })?
 }
 
-/// The request with its body. Of one that is too long no more is kept than tells that, and who asks for it; the rest
-/// is read all the same, because who still writes does not listen.
+/// Buffers the request body. An oversized body is truncated, which retains enough to detect that
+/// and to find the UID. The rest is still drained, because a client that is still writing does not
+/// read the response.
 async fn read(request: Request) -> Result<Request, Response> {
     let (parts, mut body) = request.into_parts();
     let announced = usize::try_from(body.size_hint().lower()).unwrap_or(usize::MAX);
@@ -227,12 +237,13 @@ async fn read(request: Request) -> Result<Request, Response> {
     Ok(Request::from_parts(parts, Body::from(kept)))
 }
 
-/// How long a part of the answer may take, so that it can still be told that this part was too slow.
+/// Returns the time that the steps of a handler may take, leaving time to respond that one timed
+/// out.
 fn partly(given: Duration) -> Duration {
     usable(usable(given))
 }
 
-/// How long whoever asks will wait, as it says.
+/// Returns the webhook timeout from the `timeout` query parameter.
 fn given(query: Option<&str>) -> Duration {
     let mut pairs = query.unwrap_or_default().split('&');
     let said = pairs.find_map(|pair| pair.strip_prefix("timeout="));
@@ -241,16 +252,17 @@ fn given(query: Option<&str>) -> Duration {
         .map_or(USUAL, |said| said.min(LONGEST))
 }
 
-/// How much of that may be used: the answer has to travel, too.
+/// Returns the part of the webhook timeout that is left after allowing for the response to travel.
 fn usable(given: Duration) -> Duration {
     let travel = (given / 20).clamp(Duration::from_millis(20), Duration::from_millis(500));
     given.saturating_sub(travel)
 }
 
-/// The API server shows what a 500 says, but not what a 504 does.
+/// Returns the response for a timeout. It is a 500, because the API server shows the body of a 500
+/// but not of a 504.
 fn late(given: Duration) -> Response {
     let sentence = format!(
-        "no verdict within the {} that the API server waits",
+        "no verdict within the webhook timeout of {}",
         format_duration(given)
     );
     refused(StatusCode::INTERNAL_SERVER_ERROR, &sentence)

@@ -2,7 +2,7 @@
 
 #![allow(
     clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
+    reason = "this module does I/O and reads the clock"
 )]
 
 pub mod review;

@@ -1,10 +1,10 @@
-//! Reservations: two experiments that are admitted at once must not breach together what each of them
-//! keeps.
+//! Reservations, which stop two concurrently admitted experiments from together violating a limit
+//! that each satisfies alone.
 //!
-//! Whatever an admitted experiment may hit is entered in a ledger, by compare-and-swap, before it is
-//! admitted; and every verdict is given again with what the ledger holds as if it were live. So each
-//! write was judged against exactly the version that it replaces, and versions are ordered by the store.
-//! That is the model of the quota of a namespace.
+//! Before an experiment is admitted, everything it may hit is written to a ledger by
+//! compare-and-swap, and the request is judged again as if the ledger's reservations were live. So
+//! each write is judged against exactly the version that it replaces, and the store orders the
+//! versions. ResourceQuota uses the same model.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -25,52 +25,54 @@ use crate::policy::{Reason, Violation};
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
 
-/// How often a write is tried that others come before.
+/// Maximum number of attempts when a write conflicts.
 const TRIES: u32 = 4;
 
-/// How long all of it may take at most.
+/// Timeout of a reservation, including retries.
 const BUDGET: Duration = Duration::from_secs(3);
 
-/// The longest pause before another try.
+/// Maximum delay before a retry.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// How many locks this process has for its own requests, which then need not collide in the store.
+/// Number of locks that serialize the requests of this process, so that they do not conflict in the
+/// store.
 const LOCKS: usize = 64;
 
-/// The ledgers, as far as requests are concerned.
+/// Reserves targets in the ledgers during admission.
 pub struct Ledgers {
     store: Arc<dyn Store>,
     locks: Vec<Mutex<()>>,
 }
 
-/// A request, and the verdict on it as far as reservations are not asked.
+/// A request and its verdict before reservations are considered.
 #[derive(Clone, Copy)]
 pub struct Admitted<'a> {
-    /// What it was judged with.
+    /// The view that the request was judged against.
     pub view: &'a View,
     /// The request.
     pub request: &'a Request,
-    /// The verdict.
+    /// The verdict without reservations.
     pub verdict: &'a Verdict,
-    /// The instant of the judgement.
+    /// Time of the verdict.
     pub now: Timestamp,
-    /// What is not kept in a cluster, where the object of the request only stands for what is done.
+    /// Computes the violations in place of `judge`, if the object of the request only represents
+    /// the actual fault.
     pub instead: Option<&'a Instead<'a>>,
 }
 
-/// Says what is not kept in a cluster.
+/// Returns the violations of a fault against an inventory.
 pub type Instead<'a> = dyn Fn(&Inventory) -> Vec<Violation> + Sync + 'a;
 
-/// What is to be entered, and where: the name of each ledger, and what it is of.
+/// A reservation to write, with the name and the subject of each ledger that it goes into.
 struct Claim {
     new: Reservation,
     ledgers: Vec<(String, String)>,
-    /// How many pods are healthy now, by what a ledger is of.
+    /// Current number of healthy pods, by ledger subject.
     healthy: BTreeMap<String, u32>,
 }
 
 impl Ledgers {
-    /// The ledgers in this store.
+    /// Creates ledgers backed by this store.
     #[must_use]
     pub fn new(store: Arc<dyn Store>) -> Self {
         Self {
@@ -79,15 +81,18 @@ impl Ledgers {
         }
     }
 
-    /// Reserves what a permitted request may hit. The verdict is the one that was given, or a denial:
-    /// for what others have been promised, or because nothing could be reserved. Only what is made of something that is
-    /// not in sight yet may be permitted here although it was denied before.
+    /// Reserves what an allowed request may hit. Returns the original verdict, or a denial if other
+    /// reservations conflict with it or the reservation fails. A denied request can become allowed
+    /// only if its parent is not in the cache yet.
     pub async fn admit(&self, admitted: Admitted<'_>) -> Verdict {
         self.admit_beside(admitted, BUDGET).await.0
     }
 
-    /// The same within this time, with the reservations of others that counted as live. Whoever asks must still be
-    /// there for the answer: one that comes too late is none, and what needs none would go ahead unreserved.
+    /// Like [`Self::admit`], but with a time limit, and also returns the other reservations that
+    /// counted as live.
+    ///
+    /// The caller must still be waiting when this returns: a late response is ignored, and a
+    /// webhook that fails open would admit the request without a reservation.
     pub async fn admit_beside(
         &self,
         admitted: Admitted<'_>,
@@ -100,8 +105,8 @@ impl Ledgers {
         let reserved = self.reserve(admitted, &claim);
         let why = match tokio::time::timeout(within, reserved).await {
             Ok(Ok(given)) => return given,
-            Ok(Err(refused)) => format!("the ledger: {refused}"),
-            Err(_) => format!("the ledger did not answer within {within:.1?}"),
+            Ok(Err(refused)) => format!("failed to reserve targets in the ledger: {refused}"),
+            Err(_) => format!("timed out reserving targets in the ledger after {within:.1?}"),
         };
         (admitted.refuse(&why), Vec::new())
     }
@@ -111,7 +116,8 @@ impl Ledgers {
         admitted: Admitted<'_>,
         claim: &Claim,
     ) -> Result<(Verdict, Vec<Reservation>), Refused> {
-        // A dry run writes nothing, so that it collides with nobody: a pipeline may send hundreds at once.
+        // A dry run writes nothing, so it cannot conflict and takes no locks. A pipeline may send
+        // hundreds at once.
         let _turn = if admitted.request.dry_run {
             Vec::new()
         } else {
@@ -125,7 +131,7 @@ impl Ledgers {
             let pages = try_join_all(reads).await?;
             let others = admitted.others(&claim.new, &pages);
             let verdict = admitted.judged_beside(&others);
-            // A part of what was judged as a whole needs no promise of its own.
+            // A child of an object that was already judged needs no reservation of its own.
             let enters = !admitted.request.dry_run && verdict.passed.is_none();
             match (verdict.decision, enters) {
                 (_, false) => return Ok((verdict, others)),
@@ -142,11 +148,12 @@ impl Ledgers {
             }
         }
         Err(Refused::Failed(format!(
-            "others have written it {TRIES} times in a row; try again"
+            "update conflicted {TRIES} times in a row; try again"
         )))
     }
 
-    /// Waits until no other request of this process writes these ledgers. Locks are taken in one order.
+    /// Waits until no other request of this process is writing these ledgers. Locks are taken in a
+    /// fixed order.
     async fn turn(&self, claim: &Claim) -> Vec<MutexGuard<'_, ()>> {
         let _waiting = Waiting(Instant::now());
         let places: BTreeSet<usize> = claim.ledgers.iter().map(|it| place(&it.0)).collect();
@@ -169,8 +176,8 @@ impl Ledgers {
         Ok(())
     }
 
-    /// Takes back what an earlier try has entered, as far as that works: what is left is found to be
-    /// without an object, and expires.
+    /// Removes what an earlier attempt wrote, on a best-effort basis. A leftover reservation has no
+    /// object, so it expires.
     async fn withdraw(&self, claim: &Claim, pages: Vec<Page>) {
         for ((name, _), mut page) in claim.ledgers.iter().zip(pages) {
             let before = page.ledger.reservations.len();
@@ -178,13 +185,13 @@ impl Ledgers {
             if page.ledger.reservations.len() < before
                 && let Err(refused) = self.store.write(name, &page).await
             {
-                tracing::debug!(ledger = name, %refused, "a reservation was not withdrawn");
+                tracing::debug!(ledger = name, %refused, "failed to withdraw reservation from BlastLedger");
             }
         }
     }
 }
 
-/// Since when a request waits for its turn. Whether that comes, or the request is given up, it is told how long.
+/// Records how long a request waited for its locks, whether it got them or was cancelled.
 struct Waiting(Instant);
 
 impl Drop for Waiting {
@@ -194,7 +201,7 @@ impl Drop for Waiting {
 }
 
 impl Admitted<'_> {
-    /// What has to be reserved, if anything.
+    /// Returns the reservation to write, if one is needed.
     fn claim(self) -> Option<Claim> {
         let Self {
             view,
@@ -222,9 +229,9 @@ impl Admitted<'_> {
         })
     }
 
-    /// Whether this may be a step of a workflow, or a pod of a Job, that firebreak does not see yet, and which would have
-    /// it end. The first is made within milliseconds, and Chaos Mesh leaves out a step that is denied; the ledger knows
-    /// already what was admitted.
+    /// Whether this may be a workflow step or a Job's pod whose parent, which would bound its
+    /// duration, is not in the cache yet. The first child is created within milliseconds, and Chaos
+    /// Mesh skips a step that is denied. The ledger already has the admitted parent.
     fn awaits_its_maker(self) -> bool {
         let (view, request) = (self.view, self.request);
         let Some(object) = &request.object else {
@@ -239,7 +246,7 @@ impl Admitted<'_> {
         is_step && workflow.is_some_and(|it| !view.inventory.is_live(&it))
     }
 
-    /// What the ledgers hold against what is new, each once.
+    /// Returns the reservations in these ledgers that count against `new`, without duplicates.
     fn others(self, new: &Reservation, pages: &[Page]) -> Vec<Reservation> {
         let inventory = &self.view.inventory;
         let others = pages
@@ -254,7 +261,7 @@ impl Admitted<'_> {
         distinct.into_iter().cloned().collect()
     }
 
-    /// The verdict once these reservations count as live.
+    /// Returns the verdict with these reservations counted as live.
     fn judged_beside(self, others: &[Reservation]) -> Verdict {
         if others.is_empty() {
             return self.verdict.clone();
@@ -267,11 +274,14 @@ impl Admitted<'_> {
         told_of(verdict, others)
     }
 
-    /// What is said where the ledger does not tell. Who was denied before still has to know for what.
+    /// Returns the verdict for a failed reservation. A request that was already denied keeps its
+    /// original reasons.
     fn refuse(self, why: &str) -> Verdict {
         if self.verdict.decision == Decision::Deny {
             let mut verdict = self.verdict.clone();
-            let untold = format!("it may be part of what was admitted, but nobody can tell: {why}");
+            let untold = format!(
+                "cannot determine whether the object belongs to an admitted experiment: {why}"
+            );
             verdict.warnings.push(untold);
             return verdict;
         }
@@ -280,7 +290,7 @@ impl Admitted<'_> {
     }
 }
 
-/// The verdict on a request at an instant, where these reservations count as live.
+/// Judges a request with these reservations counted as live.
 #[must_use]
 pub fn judge_beside(
     view: &View,
@@ -291,7 +301,7 @@ pub fn judge_beside(
     told_of(judge(&beside, &view.policies, request, now), others)
 }
 
-/// A verdict that tells who else was promised something, where that may be why.
+/// Adds the other reservations to a denial as warnings, since they may be its cause.
 fn told_of(mut verdict: Verdict, others: &[Reservation]) -> Verdict {
     if verdict.decision == Decision::Deny {
         verdict
@@ -301,7 +311,7 @@ fn told_of(mut verdict: Verdict, others: &[Reservation]) -> Verdict {
     verdict
 }
 
-/// Which lock a ledger has.
+/// Returns the index of the lock for a ledger.
 fn place(name: &str) -> usize {
     let mut hasher = DefaultHasher::new();
     name.hash(&mut hasher);

@@ -1,27 +1,27 @@
-//! How long to wait before asking again. Waits are drawn anew each time and between nothing and
-//! their bound, so that many who were cut off together do not come back together.
+//! Exponential backoff with full jitter, so that watches that were disconnected together do not
+//! reconnect together.
 
 use std::time::Duration;
 
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-/// The first bound.
+/// Upper bound of the first delay.
 const SHORTEST: Duration = Duration::from_secs(1);
-/// The last one.
+/// Upper bound of any delay.
 const LONGEST: Duration = Duration::from_secs(30);
 
-/// A wait of any length up to this one.
+/// Returns a random duration of at most `max`.
 pub(super) fn up_to(longest: Duration) -> Duration {
     longest.mul_f64(fastrand::f64())
 }
 
-/// A wait of any length between these two.
+/// Returns a random duration between `min` and `max`.
 pub(super) fn between(shortest: Duration, longest: Duration) -> Duration {
     shortest + up_to(longest.saturating_sub(shortest))
 }
 
-/// The wait after this many failures in a row.
+/// Returns the delay after this many consecutive failures.
 pub(super) fn after(failures: u32) -> Duration {
     up_to(bound(failures))
 }
@@ -31,19 +31,20 @@ fn bound(failures: u32) -> Duration {
     SHORTEST.saturating_mul(factor).min(LONGEST)
 }
 
-/// The waits of one of many who ask the same API server. After an outage each may have half a minute to wait, and nothing
-/// is judged until the last has asked: so who gets an answer again tells the others.
+/// Backoff of one watch. After an outage each watch may wait up to 30 seconds, and nothing can be
+/// judged until the last one has reconnected. So the first watch that gets a response wakes the
+/// others.
 pub(super) struct Backoff {
     failures: u32,
     back: watch::Sender<()>,
     told: watch::Receiver<()>,
-    /// Whether a wait was cut short since all was well. That happens once, or those who keep failing would keep each
-    /// other from waiting.
+    /// Whether a delay was cut short since the last success. This happens only once, or watches
+    /// that keep failing would keep waking each other.
     hurried: bool,
 }
 
 impl Backoff {
-    /// One of those who share this channel.
+    /// Creates a backoff that shares this wake-up channel with the other watches.
     pub(super) fn new(back: &watch::Sender<()>) -> Self {
         Self {
             failures: 0,
@@ -53,21 +54,21 @@ impl Backoff {
         }
     }
 
-    /// The API server has answered.
+    /// Records a response from the API server, and wakes the other watches if it follows a failure.
     pub(super) fn answered(&self) {
         if self.failures > 0 {
             self.back.send_replace(());
         }
     }
 
-    /// Waits after a try that went well.
+    /// Resets the backoff and sleeps after a successful attempt.
     pub(super) async fn after_success(&mut self) {
         (self.failures, self.hurried) = (0, false);
         self.told.mark_unchanged();
         sleep(after(0)).await;
     }
 
-    /// Waits after one that did not.
+    /// Sleeps after a failed attempt.
     pub(super) async fn after_failure(&mut self) {
         self.failures = self.failures.saturating_add(1);
         let wait = after(self.failures);

@@ -1,5 +1,5 @@
-//! Keeps what is known of the cluster, and makes views of it. Only the keeper touches it, so no
-//! lock is needed: changes come through a channel, and while a view is made they wait there.
+//! Applies watch events to the cluster state and publishes views. Only the cache writer touches the
+//! state, so it needs no lock: changes arrive on a channel, and queue there while a view is built.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -21,20 +21,21 @@ use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 
-/// How many changes are taken at once.
+/// Maximum number of changes received at once.
 const BATCH: usize = 256;
-/// After making a view, wait this many times as long as it took: a tenth of a core is spent on it.
+/// After building a view, pause for this multiple of the build time. This limits building to a
+/// tenth of a core.
 const REST: u32 = 9;
-/// The longest wait.
+/// Maximum pause between two builds.
 const LONGEST_REST: Duration = Duration::from_secs(2);
-/// How often the keeper shows that it is there.
+/// Interval of the cache writer's heartbeat.
 const BEAT: Duration = Duration::from_secs(5);
 
-/// What is known of the cluster, and of what is permitted in it.
+/// Owns the cluster state and the compiled policies.
 pub(super) struct Keeper {
     cluster: Cluster,
     policies: Arc<PolicySet>,
-    /// Whether the view is behind.
+    /// Whether there are changes that the published view lacks.
     behind: bool,
     amended: Amended,
     ready: bool,
@@ -42,28 +43,28 @@ pub(super) struct Keeper {
     desk: Desk,
 }
 
-/// What of a view is behind.
+/// Parts of the view that must be rebuilt.
 #[derive(Default)]
 struct Amended {
     policies: bool,
-    /// What backups depend on.
+    /// Objects that backups depend on.
     beside: bool,
 }
 
-/// What the keeper works with.
+/// Shared state and settings of the cache writer.
 pub(super) struct Desk {
     pub(super) signs: Arc<Signs>,
-    /// Where views are put.
+    /// The published view.
     pub(super) view: Arc<ArcSwap<View>>,
-    /// Where it is put what backups depend on.
+    /// The published objects that backups depend on.
     pub(super) beside: Arc<ArcSwap<Beside>>,
-    /// Where the objects are put that are kept themselves.
+    /// The published objects that are cached in full.
     pub(super) whole: Arc<ArcSwap<Vec<Arc<Object>>>>,
-    /// What wakes the discovery of kinds.
+    /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
-    /// The accounts that are known.
+    /// Configured ServiceAccounts of chaos tools and database operators.
     pub(super) accounts: Accounts,
-    /// Whether it is kept what the cluster is made of.
+    /// Whether to retain trimmed objects for recordings.
     pub(super) recording: bool,
 }
 
@@ -83,7 +84,7 @@ impl Keeper {
         }
     }
 
-    /// Takes changes and makes views until there is nobody left to tell of changes.
+    /// Applies changes and publishes views until all senders are dropped.
     pub(super) async fn run(mut self) -> anyhow::Result<()> {
         let mut batch = Vec::with_capacity(BATCH);
         let mut due = Instant::now();
@@ -108,7 +109,7 @@ impl Keeper {
         }
     }
 
-    /// Whether every kind has been listed once, or cannot be.
+    /// Whether every kind has been listed once or found to be unlistable.
     fn is_ready(&mut self) -> bool {
         self.ready = self.ready
             || self
@@ -154,7 +155,7 @@ impl Keeper {
         }
     }
 
-    /// A definition of a kind came, changed or went: what is served may have changed with it.
+    /// Handles a change to CRDs, which may change the kinds that are served.
     fn definitions(&mut self, change: &Change) {
         match change {
             Change::Put(_, object) => self.defined(object.reference()),
@@ -175,7 +176,7 @@ impl Keeper {
         }
     }
 
-    /// Makes a view of what is known, and puts it in the place of the one before.
+    /// Builds a view and publishes it in place of the previous one.
     async fn build(&mut self) -> anyhow::Result<()> {
         let cluster = std::mem::take(&mut self.cluster);
         let amended = std::mem::take(&mut self.amended);
@@ -185,7 +186,8 @@ impl Keeper {
             let beside = amended.beside.then(|| Beside::of(&cluster));
             (cluster, inventory, policies, beside)
         });
-        let (cluster, inventory, policies, beside) = making.await.context("making an inventory")?;
+        let (cluster, inventory, policies, beside) =
+            making.await.context("failed to build the inventory")?;
         self.cluster = cluster;
         if let Some(beside) = beside {
             beside.told(&self.desk.beside.load());
@@ -214,7 +216,8 @@ fn not_yet(sign: &Sign) -> String {
     format!("{} has not been listed yet", sign.served.resource())
 }
 
-/// What is permitted in a cluster; nothing while its policies cannot be known.
+/// Compiles the policies and exemptions of a cluster. If policies cannot be listed, the result
+/// permits nothing.
 #[must_use]
 pub fn policies(cluster: &Cluster) -> PolicySet {
     let kinds = [POLICY, EXEMPTION];
@@ -227,6 +230,6 @@ pub fn policies(cluster: &Cluster) -> PolicySet {
 
 fn told(policies: &PolicySet) {
     for problem in policies.broken() {
-        tracing::error!(%problem, "a policy does not compile: nothing is permitted until it does");
+        tracing::error!(%problem, "failed to compile policy; chaos is denied until it is fixed");
     }
 }

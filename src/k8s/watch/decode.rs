@@ -1,4 +1,4 @@
-//! Objects off the wire, one at a time.
+//! Decodes list pages and watch events, one object at a time.
 
 use std::fmt;
 
@@ -10,9 +10,9 @@ use super::served::Served;
 use crate::k8s::strip_managed_fields::Cut;
 use crate::object::{Object, ObjectRef};
 
-/// Text of the API server that is not what the API says.
+/// A response that does not conform to the Kubernetes API.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the answer cannot be read: {0}")]
+#[error("failed to decode the response: {0}")]
 pub(super) struct Malformed(String);
 
 impl From<serde_json::Error> for Malformed {
@@ -21,45 +21,45 @@ impl From<serde_json::Error> for Malformed {
     }
 }
 
-/// Why a request is refused, in the words of the API server.
+/// The `Status` of an error response from the API server.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Status {
-    /// The HTTP status.
+    /// HTTP status code.
     pub code: u16,
-    /// A sentence.
+    /// Human-readable description.
     pub message: String,
-    /// What else is told.
+    /// Additional details.
     pub details: Option<Details>,
 }
 
-/// What else is told of a refusal.
+/// The `details` of a `Status`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Details {
-    /// How long to wait before asking again.
+    /// Seconds to wait before retrying.
     pub retry_after_seconds: u64,
 }
 
-/// One line of a watch.
+/// A watch event.
 #[derive(Debug)]
 pub(super) enum Event {
-    /// An object as it is now, and the position of the watch.
+    /// An added or modified object, and its `resourceVersion`.
     Applied(Object, String),
-    /// An object that is gone, and the position of the watch.
+    /// A deleted object, and its `resourceVersion`.
     Deleted(ObjectRef, String),
-    /// Nothing happened up to here; and whether the first list is complete with it.
+    /// The `resourceVersion` of a bookmark, and whether it marks the end of the initial events.
     Bookmark(String, bool),
-    /// The watch cannot go on.
+    /// An error that ends the watch.
     Error(Status),
 }
 
-/// What a page of a list says beside its objects.
+/// Metadata of a list page.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Page {
-    /// The position from which a watch goes on.
+    /// The `resourceVersion` from which to start a watch.
     pub version: String,
-    /// Where the next page begins; empty on the last one.
+    /// The `continue` token. Empty on the last page.
     pub next: String,
 }
 
@@ -70,7 +70,7 @@ struct Line {
     object: Cut,
 }
 
-/// A line of a watch of this kind.
+/// Decodes one line of a watch response.
 pub(super) fn event(line: &[u8], served: &Served) -> Result<Event, Malformed> {
     let Line { kind, object } = serde_json::from_slice(line)?;
     let version = text(&object.0, "/metadata/resourceVersion");
@@ -85,7 +85,7 @@ pub(super) fn event(line: &[u8], served: &Served) -> Result<Event, Malformed> {
             Ok(Event::Bookmark(version, text(&object.0, end) == "true"))
         }
         "ERROR" => Ok(Event::Error(serde_json::from_value(object.0)?)),
-        other => Err(Malformed(format!("an event of type {other:?}"))),
+        other => Err(Malformed(format!("unknown watch event type {other:?}"))),
     }
 }
 
@@ -94,15 +94,15 @@ fn text(value: &Value, pointer: &str) -> String {
     found.unwrap_or_default().to_owned()
 }
 
-/// The object under the name that it is watched by: in lists objects do not say what they are, and
-/// their metadata alone is said to be something else.
+/// Sets `apiVersion` and `kind` to those of the watched kind. List items omit them, and
+/// metadata-only responses have the kind `PartialObjectMetadata`.
 fn named(Cut(mut value): Cut, served: &Served) -> Result<Object, Malformed> {
     value["apiVersion"] = Value::String(served.api_version());
     value["kind"] = Value::String(served.kind.clone());
     Object::new(value).map_err(|error| Malformed(error.to_string()))
 }
 
-/// Reads a page of a list, and gives each object away as soon as it is read.
+/// Decodes a list page, passing each object to `each` as soon as it is parsed.
 pub(super) fn page(
     body: &[u8],
     served: &Served,
@@ -119,7 +119,7 @@ pub(super) fn page(
     wrong.map_or(Ok(page), Err)
 }
 
-/// A list, whose objects are given to a function.
+/// Visits a list, passing its objects to a callback.
 struct Reading<'f, F>(&'f mut F);
 
 impl<'de, F: FnMut(Cut)> DeserializeSeed<'de> for Reading<'_, F> {
@@ -165,7 +165,7 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Reading<'_, F> {
     }
 }
 
-/// The objects of a list.
+/// Visits the `items` of a list.
 struct Items<'f, F>(&'f mut F);
 
 impl<'de, F: FnMut(Cut)> DeserializeSeed<'de> for Items<'_, F> {
@@ -180,7 +180,7 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Items<'_, F> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the objects of a list")
+        f.write_str("an array of objects")
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
@@ -190,7 +190,7 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Items<'_, F> {
         Ok(())
     }
 
-    /// What Go writes for a list of nothing.
+    /// Go encodes an empty list as `null`.
     fn visit_unit<E>(self) -> Result<(), E> {
         Ok(())
     }

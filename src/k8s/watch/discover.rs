@@ -1,4 +1,5 @@
-//! Which of the kinds that a decision depends on are served, and in which version.
+//! API discovery: finds which of the kinds that verdicts depend on are served, and in which
+//! version.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -15,34 +16,34 @@ use crate::policy::spec::{GROUP, VERSION};
 /// API group and kind; the kind is `*` for every kind of the group.
 type Kind = (&'static str, &'static str);
 
-/// Stands for every kind of a group.
+/// Wildcard for every kind of a group.
 const ANY_KIND: &str = "*";
 
-/// What verdicts are made of beside the inventory.
+/// Kinds that verdicts depend on in addition to the inventory.
 const POLICIES: &[Kind] = &[
     (GROUP, "BackupDefaults"),
     (GROUP, "BlastRadiusPolicy"),
     (GROUP, "Exemption"),
 ];
 
-/// What is never asked for, whoever wants it.
+/// Secrets are never listed or watched, even if a reader asks for them.
 const NEVER: Kind = ("", "Secret");
 
-/// Where kinds are defined. Their names say enough.
+/// CRDs, of which only the names are needed.
 const DEFINITIONS: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
 
-/// Every kind to look for.
+/// All kinds to discover.
 static KINDS: LazyLock<BTreeSet<Kind>> = LazyLock::new(|| {
     let kinds = watched().chain(POLICIES.iter().copied());
     kinds.filter(|kind| *kind != NEVER).collect()
 });
 
-/// Whether any kind of this group is looked for.
+/// Whether any kind of this group is watched.
 pub(super) fn is_watched(group: &str) -> bool {
     KINDS.iter().any(|(wanted, _)| *wanted == group)
 }
 
-/// The kinds that are looked for in a group that does not say what it serves: none can be known.
+/// Returns the wanted kinds of a group whose discovery failed, marked as not watchable.
 pub(super) fn unseen(group: &str) -> impl Iterator<Item = Served> {
     let kinds = KINDS.iter().filter(move |(wanted, _)| *wanted == group);
     kinds.map(move |(_, kind)| Served {
@@ -51,15 +52,15 @@ pub(super) fn unseen(group: &str) -> impl Iterator<Item = Served> {
     })
 }
 
-/// Groups that were served, each with a version.
+/// Groups and versions that were served before.
 pub(super) type Known = BTreeSet<(String, String)>;
 
-/// What is served.
+/// Result of API discovery.
 #[derive(Debug, Default)]
 pub(super) struct Found {
-    /// The kinds.
+    /// The wanted kinds that are served.
     pub(super) kinds: BTreeSet<Served>,
-    /// Groups that are served, but do not say all that they serve.
+    /// Groups that are served, but whose resources could not all be discovered.
     pub(super) silent: Vec<String>,
 }
 
@@ -94,8 +95,9 @@ struct Resource {
     verbs: Vec<String>,
 }
 
-/// Asks what is served. A `known` group that is not among the others is asked for by itself: an API server that has
-/// only just begun leaves out those that it does not know yet, and says so to whoever asks for one.
+/// Runs API discovery. A `known` group that is missing from `/apis` is requested directly: an API
+/// server that has just started omits the groups that it has not loaded yet, but returns an error
+/// for a direct request.
 pub(super) async fn discover(client: &Client, known: &Known) -> Result<Found, Trouble> {
     let body = wire::get(client, "/apis").await?;
     let groups: Groups = serde_json::from_slice(&body).map_err(Malformed::from)?;
@@ -104,7 +106,7 @@ pub(super) async fn discover(client: &Client, known: &Known) -> Result<Found, Tr
     found.add("", "v1", core);
     for group in groups.groups.iter().filter(|group| is_watched(&group.name)) {
         if let Err(why) = look(client, group, &mut found).await {
-            tracing::debug!(group = group.name, %why, "a group does not say what it serves");
+            tracing::debug!(group = group.name, %why, "API discovery failed for a group");
             found.silent.push(group.name.clone());
         }
     }
@@ -128,8 +130,10 @@ pub(super) async fn discover(client: &Client, known: &Known) -> Result<Found, Tr
 }
 
 impl Group {
-    /// Its versions in the order in which they are asked for: the one that the API server prefers comes first, but of our own
-    /// kinds the one that is read here. A later release may have brought another, and replicas of this one go on for a while.
+    /// Returns the versions in the order in which they are tried. The API server's preferred
+    /// version comes first, except in firebreak's own group, where the version that this binary
+    /// reads does. A later release may have added a version while replicas of this one are still
+    /// running.
     fn ordered(&self) -> Vec<&str> {
         let preferred = self.preferred_version.iter();
         let others = self.versions.iter();
@@ -141,12 +145,12 @@ impl Group {
     }
 }
 
-/// The kinds of a group, each in the first of its versions that has it.
+/// Discovers the kinds of a group, each in the first version that serves it.
 async fn look(client: &Client, group: &Group, found: &mut Found) -> Result<(), Trouble> {
     for version in group.ordered() {
         match resources(client, &group.name, version).await {
             Ok(resources) => found.add(&group.name, version, resources),
-            // It went away meanwhile.
+            // The version was removed in the meantime.
             Err(Trouble::Refused(status)) if status.code == 404 => {}
             Err(trouble) => return Err(trouble),
         }
@@ -165,7 +169,7 @@ async fn resources(client: &Client, group: &str, version: &str) -> Result<Vec<Re
 }
 
 impl Found {
-    /// Whether it was said how a kind is served.
+    /// Whether this kind was discovered, in any version.
     pub(super) fn has(&self, kind: &Served) -> bool {
         self.kinds.iter().any(|it| it.is_kind_of(kind))
     }

@@ -1,4 +1,4 @@
-//! The signs of life of what is watched: when each was heard of last, and how it is.
+//! State and staleness of each watch.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -10,48 +10,48 @@ use tokio::time::Instant;
 use super::served::Served;
 use crate::policy::spec::GROUP;
 
-/// How a watch is.
+/// State of a watch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum State {
-    /// Its objects are being listed.
+    /// The initial list is in progress.
     Listing,
-    /// It is told of every change.
+    /// The watch is connected.
     Watching,
-    /// It was cut off, for this reason, and tries again.
+    /// The watch was disconnected for this reason, and is retrying.
     Lost(String),
-    /// Its objects cannot be known, for this reason. Every so often it tries again.
+    /// The kind cannot be listed for this reason. The list is retried periodically.
     Unlisted(String),
 }
 
-/// What is told of a watch.
+/// Reported status of a watch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Health {
     /// API group, empty for the core group.
     pub group: String,
     /// Kind.
     pub kind: String,
-    /// How many objects are held.
+    /// Number of cached objects.
     pub objects: usize,
-    /// How long ago it was heard of; `None` before the first time.
+    /// Time since the last list, event or bookmark. `None` before the first.
     pub seen: Option<Duration>,
-    /// How it is.
+    /// State of the watch.
     pub state: State,
 }
 
-/// The signs of life of one watch. Ages are told by a clock that nobody sets.
+/// State and last activity of one watch. Ages are measured with a monotonic clock.
 #[derive(Debug)]
 pub(super) struct Sign {
     pub(super) served: Served,
     epoch: Instant,
-    /// Milliseconds from the epoch, and one; zero before the first time.
+    /// Time of the last activity, in milliseconds since `epoch`, plus one. Zero before the first.
     seen: AtomicU64,
-    /// How many objects are held.
+    /// Number of cached objects.
     pub(super) objects: AtomicUsize,
     state: ArcSwap<State>,
-    /// Whether the inventory knows its objects, or that they cannot be known.
+    /// Whether the cache has the initial list, or has marked the kind as unlistable.
     settled: AtomicBool,
     established: AtomicBool,
-    /// Whether somebody was warned that it is lost.
+    /// Whether a warning about the current outage has been logged.
     warned: AtomicBool,
 }
 
@@ -69,13 +69,13 @@ impl Sign {
         })
     }
 
-    /// Something was heard.
+    /// Records activity.
     pub(super) fn alive(&self) {
         let now = u64::try_from(self.epoch.elapsed().as_millis()).unwrap_or(u64::MAX);
         self.seen.store(now.saturating_add(1), Ordering::Relaxed);
     }
 
-    /// How long ago it was heard of.
+    /// Returns the time since the last activity.
     pub(super) fn age(&self) -> Option<Duration> {
         let seen = self.seen.load(Ordering::Relaxed).checked_sub(1)?;
         Some(
@@ -85,7 +85,7 @@ impl Sign {
         )
     }
 
-    /// The inventory knows of it what can be known.
+    /// Records that the cache has the initial list, or has marked the kind as unlistable.
     pub(super) fn settle(&self) {
         self.settled.store(true, Ordering::Release);
     }
@@ -98,7 +98,7 @@ impl Sign {
         matches!(**self.state.load(), State::Watching)
     }
 
-    /// Whether its objects cannot be known, so that their age says nothing.
+    /// Whether the kind cannot be listed, in which case its age is meaningless.
     pub(super) fn is_unlisted(&self) -> bool {
         matches!(**self.state.load(), State::Unlisted(_))
     }
@@ -113,21 +113,22 @@ impl Sign {
         }
     }
 
-    /// It is told of every change from here on.
+    /// Records that the watch is connected.
     pub(super) fn watching(&self) {
         self.state.store(Arc::new(State::Watching));
         let resource = self.served.resource();
         let warned = self.warned.swap(false, Ordering::Relaxed);
         if !self.established.swap(true, Ordering::Relaxed) {
-            tracing::info!(resource, "watch established");
+            tracing::info!(resource, "resource watch established");
         } else if warned {
-            tracing::info!(resource, "watch is back");
+            tracing::info!(resource, "resource watch re-established");
         } else {
-            tracing::debug!(resource, "watch goes on");
+            tracing::debug!(resource, "resource watch resumed");
         }
     }
 
-    /// It is cut off. Watches end all the time; it is a matter for people only where it is `grave`.
+    /// Records that the watch is disconnected. Watches end routinely, so a warning is logged only
+    /// if `serious` is set.
     pub(super) fn lost(&self, why: &str, grave: bool) {
         if self.is_unlisted() {
             return;
@@ -135,27 +136,31 @@ impl Sign {
         self.state.store(Arc::new(State::Lost(why.to_owned())));
         let resource = self.served.resource();
         if !grave {
-            tracing::debug!(resource, why, "watch ended");
+            tracing::debug!(resource, why, "resource watch ended");
         } else if !self.warned.swap(true, Ordering::Relaxed) {
-            tracing::warn!(resource, why, "watch lost");
+            tracing::warn!(resource, why, "failed to watch resource");
         }
     }
 
-    /// Its objects cannot be known.
+    /// Records that the kind cannot be listed.
     pub(super) fn unlisted(&self, why: &str) {
         self.warned.store(true, Ordering::Relaxed);
         let before = self.state.swap(Arc::new(State::Unlisted(why.to_owned())));
         if !matches!(*before, State::Unlisted(_)) {
-            tracing::warn!(resource = self.served.resource(), why, "not to be watched");
+            tracing::warn!(
+                resource = self.served.resource(),
+                why,
+                "cannot list or watch resource"
+            );
         }
     }
 }
 
-/// Every sign of life there is to heed.
+/// Health of all watches and of the cache writer.
 #[derive(Debug)]
 pub(super) struct Signs {
     kinds: ArcSwap<Vec<Arc<Sign>>>,
-    /// That of whoever makes views of what the watches tell.
+    /// Heartbeat of the cache writer.
     pub(super) keeper: Arc<Sign>,
     discovered: AtomicBool,
 }
@@ -169,29 +174,28 @@ impl Signs {
         }
     }
 
-    /// Those of the kinds.
+    /// Returns the health of each watch.
     pub(super) fn all(&self) -> Arc<Vec<Arc<Sign>>> {
         self.kinds.load_full()
     }
 
-    /// These are the kinds that are served.
+    /// Replaces the set of watches after API discovery.
     pub(super) fn set(&self, kinds: Vec<Arc<Sign>>) {
         self.kinds.store(Arc::new(kinds));
         self.discovered.store(true, Ordering::Release);
     }
 
-    /// What was not heard of for longer than the bound, as a phrase; the oldest where there are
-    /// several.
+    /// Describes the stalest watch if its age exceeds `limit`.
     pub(super) fn stale(&self, bound: Duration) -> Option<String> {
         let (age, of) = self.oldest(|sign| sign.served.resource())?;
         (age > bound).then(|| {
             let (age, bound) = (phrase(age), phrase(bound));
-            format!("{of} was last seen {age} ago, and the bound is {bound}")
+            format!("cache of {of} is stale: last synced {age} ago, limit is {bound}")
         })
     }
 
-    /// Whether a policy may have come of which nobody was told: what would tell of it, or that there are policies at
-    /// all, was not heard of for longer than the bound.
+    /// Whether a new policy may have been missed: a watch of firebreak's kinds, the CRD watch or
+    /// the cache writer has been inactive for longer than `limit`.
     pub(super) fn may_hide_policies(&self, bound: Duration) -> bool {
         let kinds = self.kinds.load();
         let tells = |sign: &&Arc<Sign>| sign.served.group == GROUP || sign.served.names_only;
@@ -200,7 +204,7 @@ impl Signs {
         heeded.any(|sign| sign.age().is_some_and(|age| age > bound))
     }
 
-    /// What was heard of longest ago, told by `tell`, and how long ago.
+    /// Returns the age of the stalest watch, and the result of `describe` for it.
     pub(super) fn oldest<T>(&self, tell: impl FnOnce(&Sign) -> T) -> Option<(Duration, T)> {
         let kinds = self.kinds.load();
         let signs = kinds.iter().chain([&self.keeper]);
@@ -210,14 +214,15 @@ impl Signs {
         Some((age, tell(sign)))
     }
 
-    /// Whether the API server is there for anyone: some kind is watched, and was heard of lately.
+    /// Whether the API server is reachable: some watch is connected and was active within
+    /// `max_age`.
     pub(super) fn any_alive(&self, lately: Duration) -> bool {
         let kinds = self.kinds.load();
         let mut watching = kinds.iter().filter(|sign| sign.is_watching());
         watching.any(|sign| sign.age().is_some_and(|age| age < lately))
     }
 
-    /// Which kinds the inventory does not know yet; `None` before it is known which there are.
+    /// Returns the resources that await their initial list, or `None` before the first discovery.
     pub(super) fn unsettled(&self) -> Option<Vec<String>> {
         let discovered = self.discovered.load(Ordering::Acquire);
         let kinds = self.kinds.load();
@@ -226,7 +231,7 @@ impl Signs {
     }
 }
 
-/// A time in minutes and seconds, such as `3m12s`.
+/// Formats a duration in whole seconds, such as `3m12s`.
 fn phrase(time: Duration) -> String {
     crate::calendar::duration::format_duration(Duration::from_secs(time.as_secs()))
 }
@@ -251,7 +256,8 @@ mod tests {
         old.alive();
         tokio::time::advance(Duration::from_secs(192)).await;
         new.alive();
-        let told = "poddisruptionbudgets.policy was last seen 3m12s ago, and the bound is 2m";
+        let told =
+            "cache of poddisruptionbudgets.policy is stale: last synced 3m12s ago, limit is 2m";
         assert_eq!(signs.stale(bound).as_deref(), Some(told));
         old.unlisted("forbidden");
         assert_eq!(signs.stale(bound), None);

@@ -1,4 +1,4 @@
-//! Starts the watch of every kind that is served, and ends it when the kind goes.
+//! Starts a watch for every served kind, and stops it when the kind is no longer served.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,28 +16,28 @@ use super::served::Served;
 use super::wire::Trouble;
 use crate::policy::spec::{GROUP, VERSION};
 
-/// How long before everything that is served is asked for again.
+/// Range of the interval between two runs of API discovery.
 const ROUND: (Duration, Duration) = (Duration::from_mins(3), Duration::from_mins(5));
-/// After a definition changed, what is served follows a little later, on each API server by itself:
-/// it is asked for again after these times.
+/// Delays at which discovery is repeated after a CRD changes. Each API server updates its discovery
+/// data independently, a little after the change.
 const ECHOES: [Duration; 3] = [
     Duration::from_secs(1),
     Duration::from_secs(5),
     Duration::from_secs(20),
 ];
 
-/// The watches there are.
+/// Runs API discovery and manages the watch tasks.
 pub(super) struct Kinds {
     shared: Shared,
     signs: Arc<Signs>,
     running: BTreeMap<Served, Running>,
-    /// Whether what is served could not be asked for.
+    /// Whether the last discovery failed.
     lost: bool,
 }
 
 struct Running {
     sign: Arc<Sign>,
-    /// None for a kind that cannot be watched.
+    /// `None` for a kind that cannot be watched.
     feed: Option<JoinHandle<()>>,
 }
 
@@ -59,7 +59,7 @@ impl Kinds {
         }
     }
 
-    /// Follows what is served, for ever.
+    /// Repeats discovery and updates the watches, until a fatal error.
     pub(super) async fn run(mut self) -> anyhow::Result<()> {
         let mut failures = 0;
         let mut echoes = Vec::new();
@@ -68,7 +68,7 @@ impl Kinds {
             self.heard(&found);
             failures = match found {
                 Ok(found) => {
-                    // While something was not said, chaos may be denied for that alone.
+                    // Retry soon: an incomplete discovery can by itself cause chaos to be denied.
                     let is_whole = found.silent.is_empty();
                     self.follow(found).await?;
                     if is_whole { 0 } else { failures + 1 }
@@ -83,17 +83,19 @@ impl Kinds {
         }
     }
 
-    /// The groups of what is watched, and that of policies from the beginning: without any everything is allowed.
+    /// Returns the group versions that are watched. The group of policies is included from the
+    /// start, because without policies everything is allowed.
     fn known(&self) -> Known {
         let defined = self.running.keys().filter(|it| !it.names_only);
         let watched = defined.map(|it| (it.group.clone(), it.version.clone()));
         let policies = (GROUP.to_owned(), VERSION.to_owned());
-        // Of the core group nothing comes or goes, and of a group that was silent no version is known.
+        // The core group never comes or goes, and a group whose discovery failed has no known
+        // version.
         let whole = |(group, version): &(String, String)| !group.is_empty() && !version.is_empty();
         watched.chain([policies]).filter(whole).collect()
     }
 
-    /// Waits until it is time to ask again, or a definition changes.
+    /// Waits until the next discovery is due, or a CRD changes.
     async fn rest(&self, until: Instant, echoes: &mut Vec<Instant>) -> anyhow::Result<()> {
         let wake = echoes.last().copied().map_or(until, |echo| echo.min(until));
         let changed = self.shared.rediscover.notified();
@@ -106,7 +108,7 @@ impl Kinds {
         echoes.retain(|echo| *echo > now);
         for (served, running) in &self.running {
             if running.feed.as_ref().is_some_and(JoinHandle::is_finished) {
-                bail!("the watch of {} ended", served.resource());
+                bail!("watch task for {} exited unexpectedly", served.resource());
             }
         }
         Ok(())
@@ -114,18 +116,18 @@ impl Kinds {
 
     fn heard(&mut self, found: &Result<Found, Trouble>) {
         match found {
-            Ok(_) if self.lost => tracing::info!("what is served is known again"),
-            Err(why) if !self.lost => tracing::warn!(%why, "what is served is not known"),
+            Ok(_) if self.lost => tracing::info!("API discovery recovered"),
+            Err(why) if !self.lost => tracing::warn!(%why, "API discovery failed"),
             Ok(_) | Err(_) => {}
         }
         self.lost = found.is_err();
     }
 
-    /// Watches what is served now, and nothing else.
+    /// Starts and stops watches to match the discovered kinds.
     async fn follow(&mut self, mut found: Found) -> anyhow::Result<()> {
         for group in std::mem::take(&mut found.silent) {
             let untold = self.of_silent(&group).into_iter();
-            // A kind that is watched twice would be taken for gone when one of the two watches ends.
+            // A kind that is watched twice would be removed from the cache when either watch stops.
             let untold: Vec<Served> = untold.filter(|it| !found.has(it)).collect();
             found.kinds.extend(untold);
         }
@@ -149,8 +151,8 @@ impl Kinds {
         Ok(())
     }
 
-    /// What a group may serve that does not say all of it: what it served before; and the kinds that are looked
-    /// for in it and were never seen, which cannot be known.
+    /// Returns the kinds to assume for a group whose discovery failed: those that it served before,
+    /// and the other wanted kinds of the group, marked as not watchable.
     fn of_silent(&self, group: &str) -> Vec<Served> {
         let before = self.running.keys().filter(|it| it.group == group);
         let before: Vec<Served> = before.cloned().collect();
@@ -177,12 +179,12 @@ impl Kinds {
         Ok(())
     }
 
-    /// Ends a watch. What is known of a kind that `stays`, and is only served otherwise, is not forgotten: until it is
-    /// listed anew it would look as if there were nothing of it.
+    /// Stops a watch. If the kind is `still_served` in another form, its objects stay in the cache.
+    /// Otherwise it would appear to have no objects until it is relisted.
     async fn end(&self, mut running: Running, stays: bool) -> anyhow::Result<()> {
         if let Some(feed) = running.feed.take() {
             feed.abort();
-            // What it was about to tell comes before the news that the kind is gone.
+            // Wait for the task, so that its last changes arrive before `Change::Gone`.
             let _ = feed.await;
         }
         if stays {
@@ -190,14 +192,14 @@ impl Kinds {
         }
         tracing::info!(
             resource = running.sign.served.resource(),
-            "not served any more"
+            "resource is no longer served; watch stopped"
         );
         self.tell(Change::Gone(Arc::clone(&running.sign))).await
     }
 
     async fn tell(&self, change: Change) -> anyhow::Result<()> {
         if self.shared.keeper.send(change).await.is_err() {
-            bail!("nobody keeps what the watches tell");
+            bail!("the cache writer has stopped");
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! The watch of one kind: lists it, follows it, and begins again where it was cut off.
+//! Lists and watches one kind, and resumes after a disconnect.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,34 +16,36 @@ use super::wire::{self, Lines, Start, Trouble};
 use crate::inventory::Cluster;
 use crate::object::{Object, ObjectRef};
 
-/// A watch that lived so long was no failure.
+/// A watch that lasted this long does not count as a failure.
 const STEADY: Duration = Duration::from_secs(15);
-/// How long a kind may be refused before it counts as one that cannot be known.
+/// Time for which a kind may be rejected before it is marked as unlistable.
 const PATIENCE: Duration = Duration::from_mins(1);
-/// After so many watches that were cut short, with nothing heard between, only a list shows what is there. One may be cut
-/// off by chance. Where the next one is too, something on the way keeps back what is told, or the API server has yet to
-/// come to this position, as after a backup of etcd was put back; and each new watch would look alive.
+/// Number of consecutive watches that may end early without an event before the kind is relisted.
+///
+/// One may be cut off by chance. If the next one is too, a proxy is holding back events, or the API
+/// server has not reached this `resourceVersion`, as after an etcd restore. Each new watch would
+/// still look healthy.
 const CUTS: u32 = 2;
 
-/// What a watch tells.
+/// A change that a watch sends to the cache writer.
 #[derive(Debug)]
 pub(super) enum Change {
-    /// An object is there, like this.
+    /// An object was added or modified.
     Put(Arc<Sign>, Object),
-    /// An object is gone.
+    /// An object was deleted.
     Removed(Arc<Sign>, ObjectRef),
-    /// These are all objects of the kind.
+    /// A complete list of the kind.
     Listed(Arc<Sign>, Cluster),
-    /// The objects of the kind cannot be known, and why; or they are known again.
+    /// The kind cannot be listed, with the reason. `None` clears the mark.
     Marked(Arc<Sign>, Option<String>),
     /// The kind is served, and will be listed.
     Appeared(Arc<Sign>),
-    /// The kind is not served any more.
+    /// The kind is no longer served.
     Gone(Arc<Sign>),
 }
 
 impl Change {
-    /// Of which watch.
+    /// Returns the health of the watch that sent the change.
     pub(super) fn sign(&self) -> &Sign {
         match self {
             Self::Put(sign, _)
@@ -56,31 +58,31 @@ impl Change {
     }
 }
 
-/// What all watches share.
+/// State shared by all watches.
 #[derive(Clone)]
 pub(super) struct Shared {
     pub(super) client: Client,
-    /// Who is told of changes.
+    /// Channel to the cache writer.
     pub(super) keeper: mpsc::Sender<Change>,
-    /// How many may list at once.
+    /// Limits concurrent lists.
     pub(super) lists: Arc<Semaphore>,
-    /// How many may wait for a watch to begin.
+    /// Limits how many watches are opened concurrently.
     pub(super) openings: Arc<Semaphore>,
-    /// How long one may be out of sight.
+    /// Maximum age of the cache.
     pub(super) staleness: Duration,
-    /// How long a watch is asked to last.
+    /// Range of `timeoutSeconds` for watch requests.
     pub(super) lasting: (Duration, Duration),
-    /// What wakes the discovery of kinds.
+    /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
-    /// What tells all that the API server answers again.
+    /// Notifies all watches that the API server responds again.
     pub(super) back: watch::Sender<()>,
-    /// How the others are.
+    /// Health of all watches.
     pub(super) signs: Arc<Signs>,
-    /// Whether it is kept what the cluster is made of.
+    /// Whether to retain trimmed objects for recordings.
     pub(super) recording: bool,
 }
 
-/// A cluster of which nothing is known yet.
+/// Returns an empty cluster state.
 pub(super) fn empty(recording: bool) -> Cluster {
     if recording {
         Cluster::recording()
@@ -89,15 +91,15 @@ pub(super) fn empty(recording: bool) -> Cluster {
     }
 }
 
-/// The watch of one kind.
+/// List and watch loop of one kind.
 pub(super) struct Feed {
     shared: Shared,
     sign: Arc<Sign>,
-    /// Up to where everything is known.
+    /// The `resourceVersion` up to which all changes were received.
     position: Option<String>,
-    /// Whether lists come as streams, as far as is known.
+    /// Whether the API server is assumed to support streaming lists.
     streams: bool,
-    /// How many watches were cut short since an event came, or one lasted.
+    /// Number of watches that ended early since the last event or full-length watch.
     cuts: u32,
     /// The age at which the kind is relisted.
     refresh_age: Duration,
@@ -106,7 +108,7 @@ pub(super) struct Feed {
     marked: bool,
 }
 
-/// Why a step ended: for a reason to try again, or because nobody listens any more.
+/// Cause of the end of a step: a retryable error, or the cache writer has stopped.
 enum End {
     Trouble(Trouble),
     Deaf,
@@ -133,7 +135,7 @@ impl Feed {
         }
     }
 
-    /// Watches until nobody listens.
+    /// Watches until the cache writer stops.
     pub(super) async fn run(mut self) {
         loop {
             let begun = Instant::now();
@@ -153,7 +155,7 @@ impl Feed {
         }
     }
 
-    /// Lists where there is need, and follows until the API server ends it.
+    /// Lists if necessary, then watches until the API server ends the watch.
     async fn step(&mut self) -> Result<(), End> {
         let lines = match self.position.clone() {
             Some(position) if self.cuts < CUTS && !self.is_due() => self.resume(&position).await?,
@@ -162,7 +164,7 @@ impl Feed {
         let opened = Instant::now();
         self.found().await?;
         let end = self.follow(lines).await;
-        // Half, because the API server began to count before its answer was here.
+        // Half, because the API server started its timer before the response arrived.
         let lasted = end.is_ok() && opened.elapsed() >= self.shared.lasting.0 / 2;
         self.cuts = if lasted { 0 } else { self.cuts + 1 };
         end
@@ -178,8 +180,8 @@ impl Feed {
         wire::watch(&self.shared.client, self.served(), start, lasting).await
     }
 
-    /// The watch from this position on. A stale cache is relisted instead: it would count as fresh at the first event,
-    /// before the rest of what it missed has arrived.
+    /// Resumes the watch at this `resourceVersion`. A stale cache is relisted instead: it would
+    /// count as fresh at the first event, before the rest of what it missed has arrived.
     async fn resume(&self, position: &str) -> Result<Lines, Trouble> {
         let lines = self.open(Start::After(position)).await?;
         if self.is_old() {
@@ -208,7 +210,7 @@ impl Feed {
         told.map_err(|_| End::Deaf)
     }
 
-    /// A list, and the watch from there on.
+    /// Lists the kind, and opens a watch at the `resourceVersion` of the list.
     async fn list(&mut self) -> Result<Lines, End> {
         let lists = Arc::clone(&self.shared.lists);
         let permit = lists.acquire().await.map_err(|_| End::Deaf)?;
@@ -216,7 +218,7 @@ impl Feed {
             match self.list_as_stream().await {
                 Err(End::Trouble(trouble)) => {
                     let resource = self.served().resource();
-                    tracing::debug!(resource, error = %trouble, "streaming list failed, falling back to a paged list");
+                    tracing::debug!(resource, error = %trouble, "streaming list of resource failed, falling back to a paged list");
                     self.streams = !is_refusal_of_streams(&trouble);
                     if let Trouble::Refused(status) = &trouble {
                         sleep(retry_after(status)).await;
@@ -233,7 +235,7 @@ impl Feed {
         Ok(self.open(Start::After(&position)).await?)
     }
 
-    /// A list that comes as the first events of a watch.
+    /// Lists the kind through the initial events of a watch.
     async fn list_as_stream(&mut self) -> Result<Lines, End> {
         let mut lines = self.open(Start::Everything).await?;
         let mut list = empty(self.shared.recording);
@@ -241,7 +243,7 @@ impl Feed {
             let silence = backoff::between(SILENCE.0, SILENCE.1);
             let next = timeout(silence, self.next(&mut lines)).await;
             let Some(event) = next.unwrap_or(Err(Trouble::Silent(silence)))? else {
-                let why = "it ended before the list was complete".to_owned();
+                let why = "watch ended before the initial list was complete".to_owned();
                 return Err(Trouble::Broken(why).into());
             };
             match event {
@@ -266,7 +268,7 @@ impl Feed {
         Ok(())
     }
 
-    /// The next event; `None` where the API server ended the watch.
+    /// Returns the next event, or `None` if the API server ended the watch.
     async fn next(&self, lines: &mut Lines) -> Result<Option<Event>, Trouble> {
         let line = lines.next().await?;
         let event = line.map(|line| decode::event(line, self.served()));
@@ -298,7 +300,7 @@ impl Feed {
         Ok(())
     }
 
-    /// The API server answers.
+    /// Records that the watch is connected, and clears any unlistable mark.
     async fn found(&mut self) -> Result<(), End> {
         self.refused = None;
         self.backoff.answered();
@@ -310,7 +312,7 @@ impl Feed {
         Ok(())
     }
 
-    /// Remembers what went wrong.
+    /// Updates the state of the watch after an error.
     async fn mourn(&mut self, trouble: &Trouble) -> Result<(), End> {
         match trouble {
             Trouble::Expired => {
@@ -320,8 +322,8 @@ impl Feed {
             Trouble::Refused(status) => self.refuse(status).await?,
             Trouble::Broken(_) | Trouble::Silent(_) => self.lose(&trouble.to_string()),
             Trouble::Unread(why) => {
-                // From the same position on it would be told the same again, and look alive: only a list shows what
-                // is there.
+                // Resuming at the same resourceVersion would return the same invalid event while
+                // the watch looks healthy, so relist.
                 self.position = None;
                 self.lose(why);
             }
@@ -329,8 +331,8 @@ impl Feed {
         Ok(())
     }
 
-    /// It is cut off, which is grave where there is no list to go on from, or where it has been out of sight
-    /// for too long.
+    /// Records a disconnect. It is serious if there is no `resourceVersion` to resume from, or if
+    /// the cache is stale.
     fn lose(&self, why: &str) {
         let grave = self.position.is_none() || self.is_old();
         self.sign.lost(why, grave);
@@ -347,13 +349,17 @@ impl Feed {
         }
         let since = *self.refused.get_or_insert_with(Instant::now);
         let long = since.elapsed() >= PATIENCE;
-        // An API server that has just started knows nobody's rights yet, and refuses what it permitted before.
+        // An API server that has just started has not loaded RBAC yet, and forbids requests that it
+        // allowed before.
         if *code == 403 && (long || self.sign.age().is_none()) {
             self.position = None;
-            let why = format!("firebreak may not list {resource}: grant list and watch");
+            let why = format!(
+                "firebreak is forbidden to list {resource}: grant the RBAC verbs list and watch"
+            );
             self.unlisted(why).await?;
         } else if long && self.shared.signs.any_alive(SILENCE.1) {
-            // It is this kind, and not the API server: that would make everything stale.
+            // Other watches work, so only this kind is failing. An API server outage would make all
+            // of them stale.
             self.unlisted(format!("{resource} cannot be listed: {code}: {message}"))
                 .await?;
         } else {
@@ -373,13 +379,14 @@ impl Feed {
     }
 }
 
-/// Whether this is how an API server answers that does not know lists as streams.
+/// Whether the error means that the API server does not support streaming lists.
 fn is_refusal_of_streams(trouble: &Trouble) -> bool {
     match trouble {
         Trouble::Refused(status) => {
             (400..500).contains(&status.code) && ![401, 403, 404, 429].contains(&status.code)
         }
-        // One that never heard of them goes on as if nothing had been asked for.
+        // An API server that predates streaming lists ignores the parameter, and never ends the
+        // initial events.
         Trouble::Silent(_) => true,
         Trouble::Expired | Trouble::Broken(_) | Trouble::Unread(_) => false,
     }

@@ -1,8 +1,9 @@
-//! The live cluster: watches every kind that a verdict depends on, and has a view of it at hand.
+//! Watches every kind that a verdict depends on, and maintains a view of the cluster.
 //!
-//! A watch is a task that lists and follows one kind (`feed`) and tells the keeper (`keeper`) what
-//! changes. The keeper alone holds the cluster, and makes views. Which kinds there are to watch is
-//! followed too (`kinds`, `discover`). Whoever needs the cluster once has it read by lists (`once`).
+//! One task per kind lists and watches it (`list_watch`) and sends changes to the cache writer
+//! (`cache`), which alone owns the cluster state and publishes views. API discovery determines the
+//! kinds to watch (`kinds`, `discover`). Callers that need the state only once use plain lists
+//! (`list_once`).
 
 mod backoff;
 mod decode;
@@ -41,20 +42,21 @@ use health::Signs;
 use kinds::Kinds;
 use list_watch::Shared;
 
-/// How old what is known of a cluster may be, where nothing else is said.
+/// Default maximum age of the cache.
 pub const STALENESS: Duration = Duration::from_mins(2);
 
-/// How many kinds are listed at the same time.
+/// Maximum number of kinds that are listed concurrently.
 const LISTS: usize = 4;
-/// How many watches are begun at the same time. An API server takes only so many requests of service accounts at once, and
-/// after its start seconds for each watch: all of them together would leave no room for those of ledgers.
+/// Maximum number of watches that are opened concurrently. The API server limits concurrent
+/// requests from ServiceAccounts, and just after its start it takes seconds to open each watch.
+/// Opening all at once would starve the requests for ledgers.
 const OPENINGS: usize = 4;
-/// How many changes may wait to be kept.
+/// Capacity of the channel to the cache writer.
 const WAITING: usize = 256;
 
 const NOT_YET: &str = "the cluster has not been listed yet";
 
-/// The live cluster.
+/// Cache of the cluster, updated by watches.
 pub struct Watch {
     signs: Arc<Signs>,
     view: Arc<ArcSwap<View>>,
@@ -63,14 +65,14 @@ pub struct Watch {
     settings: Settings,
 }
 
-/// What may be chosen about it.
+/// Settings of the watches.
 #[derive(Debug, Clone)]
 pub struct Settings {
-    /// How old what is known may be.
+    /// Maximum age of the cache.
     pub staleness: Duration,
-    /// The accounts that are known.
+    /// Configured ServiceAccounts of chaos tools and database operators.
     pub accounts: Accounts,
-    /// Whether it is kept what the cluster is made of, so that reviews can be recorded.
+    /// Whether to retain trimmed objects, so that reviews can be recorded.
     pub recording: bool,
 }
 
@@ -85,8 +87,8 @@ impl Default for Settings {
 }
 
 impl Watch {
-    /// The cluster behind this client; and the work to be done for it,
-    /// which ends only when it cannot go on. Nothing is written to the API server.
+    /// Returns the cache and the future that updates it. The future completes only on a fatal
+    /// error, and never writes to the API server.
     pub fn new(
         client: Client,
         settings: Settings,
@@ -135,22 +137,25 @@ impl Watch {
             ended = keeper.run() => ended,
             ended = kinds.run() => ended,
         };
-        let unwatched = "the cluster is not watched any more";
+        let unwatched = "the cluster watches have stopped";
         let view = unavailable(unwatched, &self.settings);
         self.view.store(Arc::new(view));
         self.beside.store(Arc::new(Beside::unknown(unwatched)));
         let why = ended.err();
-        why.unwrap_or_else(|| anyhow!("there is nothing left to watch"))
+        why.unwrap_or_else(|| anyhow!("all watches have ended"))
     }
 
-    /// Why it is not ready to judge by, where it is not.
+    /// Returns the reason why the cache is not ready for verdicts, if any.
     #[must_use]
     pub fn unready(&self) -> Option<String> {
         let Some(waiting) = self.signs.unsettled() else {
             return Some(NOT_YET.to_owned());
         };
         if !waiting.is_empty() {
-            return Some(format!("not listed yet: {}", waiting.join(", ")));
+            return Some(format!(
+                "waiting for the initial list of {}",
+                waiting.join(", ")
+            ));
         }
         let stale = self.signs.stale(self.settings.staleness);
         let unavailable = || {
@@ -160,13 +165,13 @@ impl Watch {
         stale.or_else(unavailable)
     }
 
-    /// How long ago the watch that is furthest behind was last known to be right.
+    /// Returns the age of the stalest watch.
     #[must_use]
     pub fn staleness(&self) -> Option<Duration> {
         self.signs.oldest(|_| ()).map(|(age, ())| age)
     }
 
-    /// How each watch is.
+    /// Returns the status of each watch.
     #[must_use]
     pub fn health(&self) -> Vec<Health> {
         let signs = self.signs.all();
@@ -175,7 +180,7 @@ impl Watch {
 }
 
 impl Outlook for Watch {
-    /// Ages are told by a clock that nobody sets, so the time of the verdict is not asked.
+    /// Ignores the timestamp, because staleness is measured with a monotonic clock.
     fn view(&self, _: Timestamp) -> View {
         let view = self.view.load();
         let bound = self.settings.staleness;
@@ -205,7 +210,7 @@ impl Outlook for Watch {
     }
 }
 
-/// The view of a cluster of which nothing is known, policies included.
+/// Returns a view in which both the inventory and the policies are unavailable.
 fn unavailable(why: &str, settings: &Settings) -> View {
     let policies = PolicySet::unknown(why);
     View {

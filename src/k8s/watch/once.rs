@@ -1,4 +1,4 @@
-//! The cluster read once, for those who do not stay: lists alone, and nothing is watched.
+//! Reads the cluster once, with lists and no watches.
 
 use std::time::Duration;
 
@@ -13,26 +13,26 @@ use super::wire::{self, Trouble};
 use super::{LISTS, discover};
 use crate::object::Object;
 
-/// How often a list is tried.
+/// Maximum number of attempts per list.
 const TRIES: u32 = 3;
-/// How long to wait before the next try.
+/// Delay between attempts.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// A kind that is served, as it was found.
+/// Result of listing one served kind.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Seen<T> {
     /// The kind.
     pub served: Served,
-    /// What its objects were put into; or why they cannot be known, a phrase.
+    /// The collected objects, or the reason why the kind cannot be listed.
     pub objects: Result<T, String>,
 }
 
-/// Reads every kind that a verdict depends on and that is `wanted`, each object of a list as soon as
-/// it is read. A list is whole, or its kind is not known. Nothing is written to the API server, and
-/// Secrets are never asked for.
+/// Lists every `wanted` kind that a verdict depends on, passing each object to `put` as soon as it
+/// is parsed. A list is either complete or an error. Never writes to the API server and never reads
+/// Secrets.
 ///
 /// # Errors
-/// When the API server does not say what it serves.
+/// Fails if API discovery fails.
 pub async fn read<T: Default>(
     client: &Client,
     wanted: impl Fn(&Served) -> bool,
@@ -74,7 +74,7 @@ async fn list<T: Default>(
     }
 }
 
-/// Whether it may go better next time.
+/// Whether a retry may succeed.
 fn may_pass(trouble: &Trouble) -> bool {
     match trouble {
         Trouble::Refused(status) => status.code == 429 || status.code >= 500,
@@ -87,7 +87,7 @@ fn why(served: &Served, trouble: &Trouble) -> String {
     match trouble {
         Trouble::Refused(Status {
             code: 403, message, ..
-        }) => format!("the right to list {resource} is missing: {message}"),
+        }) => format!("missing RBAC permission to list {resource}: {message}"),
         Trouble::Refused(_)
         | Trouble::Expired
         | Trouble::Broken(_)

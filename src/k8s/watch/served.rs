@@ -2,7 +2,7 @@
 
 use crate::object;
 
-/// A kind that the API server serves, in the version in which it is asked for.
+/// A kind that the API server serves, in the version that firebreak requests.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Served {
     /// API group, empty for the core group.
@@ -11,16 +11,16 @@ pub struct Served {
     pub version: String,
     /// Kind.
     pub kind: String,
-    /// The word of the path.
+    /// Plural resource name.
     pub plural: String,
     /// Whether it can be listed and watched.
     pub watchable: bool,
-    /// Whether its objects' names are enough.
+    /// Whether only metadata is requested.
     pub names_only: bool,
 }
 
 impl Served {
-    /// A kind that can be listed and watched.
+    /// Creates a kind that can be listed and watched.
     #[must_use]
     pub fn named(group: &str, version: &str, kind: &str, plural: &str) -> Self {
         Self {
@@ -33,24 +33,24 @@ impl Served {
         }
     }
 
-    /// Why nothing can be known of one that cannot be listed and watched.
+    /// Returns the reason to report for a kind that is not watchable.
     pub(super) fn out_of_reach(&self) -> String {
         let resource = self.resource();
-        format!("{resource} is served, but cannot be listed and watched")
+        format!("{resource} is served, but cannot be listed or watched")
     }
 
-    /// What every object of it says of itself.
+    /// Returns the `apiVersion` of its objects.
     #[must_use]
     pub fn api_version(&self) -> String {
         object::api_version(&self.group, &self.version)
     }
 
-    /// Whether both are of one kind, however each is served.
+    /// Whether both have the same group and kind, in any version.
     pub(super) fn is_kind_of(&self, other: &Self) -> bool {
         (&self.group, &self.kind) == (&other.group, &other.kind)
     }
 
-    /// Where all its objects are.
+    /// Returns the URL path of the collection across all namespaces.
     pub(super) fn path(&self) -> String {
         let Self {
             group,
@@ -65,7 +65,7 @@ impl Served {
         }
     }
 
-    /// What people call it, such as `poddisruptionbudgets.policy`.
+    /// Returns the qualified resource name, such as `poddisruptionbudgets.policy`.
     #[must_use]
     pub fn resource(&self) -> String {
         if self.group.is_empty() {

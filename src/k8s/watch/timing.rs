@@ -1,22 +1,23 @@
-//! How long watches last, and when a kind is relisted.
+//! Watch timeouts and relist timing.
 
 use std::time::Duration;
 
 use super::backoff;
 use super::decode::Status;
 
-/// How long a watch is asked to last, where bookmarks tell often enough that it is alive.
+/// Range of `timeoutSeconds` when periodic bookmarks are frequent enough to keep the cache fresh.
 const LASTING: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mins(5));
-/// How long nothing may be heard. Bookmarks come every minute.
+/// Range of the time for which a watch may be silent. Bookmarks arrive every minute.
 pub(super) const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_secs(90));
 
-/// How long watches are asked to last, each a time between these two, so that all are heard of within the
-/// bound. Where bookmarks come too seldom for that, watches are short: the API server sends one before a watch ends.
+/// Returns the range of `timeoutSeconds` that keeps every cache within `staleness`. If periodic
+/// bookmarks are too rare for that, watches are short, because the API server sends a bookmark
+/// before it ends a watch.
 pub(super) fn lasting(bound: Duration) -> (Duration, Duration) {
     if bound > SILENCE.1 {
         return LASTING;
     }
-    // Whole seconds, as the API server takes them; none means that it may choose.
+    // The API server takes whole seconds, and zero would let it choose the timeout.
     let seconds = |part: u32| Duration::from_secs((bound / part).as_secs().max(1));
     (seconds(4), seconds(2))
 }

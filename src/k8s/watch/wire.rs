@@ -1,4 +1,4 @@
-//! Requests to the API server: an answer whole, or line by line.
+//! HTTP requests for lists and watches, with buffered or line-by-line responses.
 
 use std::fmt;
 use std::time::Duration;
@@ -14,35 +14,35 @@ use super::decode::{self, Malformed, Status};
 use super::served::Served;
 use crate::object::Object;
 
-/// How long the API server may take to begin an answer.
+/// Timeout for the response headers of a watch.
 const BEGIN: Duration = Duration::from_secs(30);
-/// How long it may take for all of it.
+/// Timeout for a complete buffered response.
 const WHOLE: Duration = Duration::from_mins(1);
-/// How many objects a page has.
+/// Number of objects per list page.
 const PAGE: usize = 500;
-/// The longest line of a watch: more than any object can have.
+/// Maximum length of a watch event in bytes. No object is this large.
 const LONGEST: usize = 64 << 20;
-/// The room for a line that a watch keeps while it waits.
+/// Buffer capacity that an idle watch retains.
 const USUAL: usize = 16 << 10;
-/// The longest explanation of a refusal that is read.
+/// Maximum size of an error response body that is read.
 const REASON: usize = 64 << 10;
 
 const JSON: &str = "application/json";
 const NAMES: &str = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
 const LIST_OF_NAMES: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
-/// Why a request came to nothing.
+/// Error of a list or watch request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Trouble {
-    /// The API server refused.
+    /// The API server rejected the request.
     Refused(Status),
-    /// The position of the watch is too old, or not known to this API server.
+    /// The `resourceVersion` is too old, or unknown to this API server.
     Expired,
-    /// There was no answer, or not all of it.
+    /// The response was missing or incomplete.
     Broken(String),
-    /// There was one that cannot be read, and would be the same when it is asked for again.
+    /// The response is invalid, and a retry would return the same one.
     Unread(String),
-    /// Nothing was heard for this long.
+    /// Nothing was received for this long.
     Silent(Duration),
 }
 
@@ -50,9 +50,9 @@ impl fmt::Display for Trouble {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Refused(Status { code, message, .. }) => write!(f, "{code}: {message}"),
-            Self::Expired => f.write_str("its position is too old"),
+            Self::Expired => f.write_str("resourceVersion has expired"),
             Self::Broken(why) | Self::Unread(why) => f.write_str(why),
-            Self::Silent(time) => write!(f, "nothing was heard for {}s", time.as_secs()),
+            Self::Silent(time) => write!(f, "timed out after {}s", time.as_secs()),
         }
     }
 }
@@ -65,7 +65,7 @@ impl From<Malformed> for Trouble {
 
 impl From<Status> for Trouble {
     fn from(status: Status) -> Self {
-        // An API server that is behind the one that was asked before says so with a timeout.
+        // An API server that lags behind the previous one reports that as a timeout.
         let behind = status.code == 504 && status.message.contains("Too large resource version");
         if status.code == 410 || behind {
             Self::Expired
@@ -75,8 +75,8 @@ impl From<Status> for Trouble {
     }
 }
 
-/// Every object of a kind, page by page; the position from which a watch goes on. Each object is
-/// given away as soon as it is read.
+/// Lists all objects of a kind page by page, passing each to `each` as soon as it is parsed.
+/// Returns the `resourceVersion` from which to watch.
 pub(super) async fn list(
     client: &Client,
     served: &Served,
@@ -102,7 +102,7 @@ pub(super) async fn list(
     }
 }
 
-/// An answer, whole.
+/// Sends a GET request and returns the response body.
 pub(super) async fn get(client: &Client, path: &str) -> Result<Vec<u8>, Trouble> {
     whole(client, path, JSON).await
 }
@@ -119,15 +119,15 @@ async fn whole(client: &Client, path: &str, accept: &str) -> Result<Vec<u8>, Tro
         .unwrap_or(Err(Trouble::Silent(WHOLE)))
 }
 
-/// How a watch begins.
+/// Starting point of a watch.
 pub(super) enum Start<'a> {
-    /// With every object there is.
+    /// Start with an event for every existing object.
     Everything,
-    /// After this position.
+    /// Start after this `resourceVersion`.
     After(&'a str),
 }
 
-/// Opens a watch that the API server ends after `lasting`.
+/// Opens a watch that the API server ends after `watch_timeout`.
 pub(super) async fn watch(
     client: &Client,
     served: &Served,
@@ -177,7 +177,7 @@ async fn refusal(response: Response<Body>) -> Trouble {
     status(code, &body).into()
 }
 
-/// The refusal as a Status, whoever wrote it.
+/// Converts an error response into a `Status`, even if it did not come from the API server.
 fn status(code: StatusCode, body: &[u8]) -> Status {
     let mut status = serde_json::from_slice(body).unwrap_or_else(|_| Status {
         message: brief(&String::from_utf8_lossy(body)),
@@ -192,7 +192,7 @@ fn status(code: StatusCode, body: &[u8]) -> Status {
     status
 }
 
-/// The first line, cut when long.
+/// Returns the first line, truncated to 200 characters.
 fn brief(text: &str) -> String {
     const LONGEST: usize = 200;
     let line = text.lines().next().unwrap_or_default();
@@ -200,7 +200,7 @@ fn brief(text: &str) -> String {
 }
 
 fn broken(error: &kube::Error) -> Trouble {
-    // The innermost cause says what happened; those around it, in which layer.
+    // The innermost cause says what happened. The outer ones only name the layers.
     let mut cause: &dyn std::error::Error = error;
     while let Some(inner) = cause.source() {
         cause = inner;
@@ -208,7 +208,7 @@ fn broken(error: &kube::Error) -> Trouble {
     Trouble::Broken(cause.to_string())
 }
 
-/// The text as a query holds it.
+/// Percent-encodes a query parameter value.
 fn escaped(text: &str) -> String {
     let escape = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' => {
@@ -219,17 +219,17 @@ fn escaped(text: &str) -> String {
     text.bytes().map(escape).collect()
 }
 
-/// The lines of an answer that does not end soon.
+/// Splits a streaming response into lines.
 pub(super) struct Lines {
     body: Body,
     buffer: Vec<u8>,
-    /// Where in the buffer the next line begins, and up to where it has no end.
+    /// Offset in the buffer at which the next line starts. It has no newline before `searched`.
     begins: usize,
     searched: usize,
 }
 
 impl Lines {
-    /// The next line; `None` at the end. Nothing is lost when it is not waited for.
+    /// Returns the next line, or `None` at the end of the response. Cancel safe.
     pub(super) async fn next(&mut self) -> Result<Option<&[u8]>, Trouble> {
         loop {
             let fresh = self.buffer.get(self.searched..).unwrap_or_default();
@@ -241,14 +241,20 @@ impl Lines {
             self.buffer.drain(..std::mem::take(&mut self.begins));
             self.searched = self.buffer.len();
             if self.buffer.len() > LONGEST {
-                return Err(Trouble::Unread(format!("a line over {LONGEST} bytes")));
+                return Err(Trouble::Unread(format!(
+                    "watch event exceeds {LONGEST} bytes"
+                )));
             }
             if self.buffer.is_empty() {
                 self.buffer.shrink_to(USUAL);
             }
             match self.body.frame().await {
                 None if self.buffer.is_empty() => return Ok(None),
-                None => return Err(Trouble::Broken("it ended within a line".to_owned())),
+                None => {
+                    return Err(Trouble::Broken(
+                        "response ended in the middle of a watch event".to_owned(),
+                    ));
+                }
                 Some(Ok(frame)) => {
                     if let Some(data) = frame.data_ref() {
                         self.buffer.extend_from_slice(data);

@@ -1,4 +1,4 @@
-//! Which databases have no backups, whatever defaults there are.
+//! Finds databases that have no backups, regardless of BackupDefaults.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -11,21 +11,22 @@ use crate::backup::unprotected;
 use crate::k8s::backup_cache::Beside;
 use crate::object::Object;
 
-/// How long all that is asked for it may take.
+/// Timeout for all lookups together.
 const BUDGET: Duration = Duration::from_secs(10);
 
 /// Whether a database has backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Backed {
-    /// It has.
+    /// The database has backups.
     Yes,
-    /// It has none, for this reason, a phrase.
+    /// The database has no backups, for this reason.
     No(String),
-    /// Nobody can tell, for this reason, a phrase.
+    /// It cannot be determined, for this reason.
     Unknown(String),
 }
 
-/// Whether a database has backups, by what was told so far; and what it would have been good to know.
+/// Determines whether a database has backups from the results so far. Also returns the lookups that
+/// are still missing.
 pub(crate) fn backed(
     database: &Object,
     beside: &Beside,
@@ -40,8 +41,8 @@ pub(crate) fn backed(
     (backed, around.missed())
 }
 
-/// Every database that can be given backups, and whether it has some; nothing where something was not told that this
-/// depends on.
+/// Returns every database that supports backup injection, and whether it has backups. Returns
+/// `None` if BackupDefaults are unavailable or a lookup failed.
 pub async fn lacking(injector: &Injector, beside: &Beside) -> Option<Vec<(Object, Backed)>> {
     if beside.why_unknown().is_some() {
         return None;

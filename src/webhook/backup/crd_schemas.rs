@@ -1,7 +1,8 @@
-//! The schemas of databases, from their definitions in the cluster: what is not in one is never added.
+//! Cache of the schemas of database CRDs. A field that is not in the schema is never injected.
 //!
-//! A definition is long, and seldom another. So whether it is is asked each time, and it is read only
-//! then; of what is read, what decides what fits is kept, and one is read at a time.
+//! CRDs are large and rarely change. So each lookup checks the `resourceVersion`, and fetches the
+//! CRD only if it changed. Only the parts needed for validation are retained, and only one CRD is
+//! fetched at a time.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,19 +16,19 @@ use crate::backup::Schema;
 
 const PATH: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/// How many schemas are kept: each version of each kind, and a few more.
+/// Maximum number of cached schemas: every version of every kind, plus some slack.
 const MOST: usize = 32;
 
-/// A definition by its name, and a version in it.
+/// CRD name and version.
 type Key = (String, String);
 
-/// The schemas that were read.
+/// Cache of CRD schemas.
 pub(crate) struct Definitions {
     api: Api,
     kept: Mutex<BTreeMap<Key, Kept>>,
 }
 
-/// A schema, and the state of the definition in which it was.
+/// A schema and the `resourceVersion` of its CRD.
 struct Kept {
     state: String,
     schema: Arc<Schema>,
@@ -73,7 +74,7 @@ struct Held {
     schema: Root,
 }
 
-/// What is kept at the top of a schema: the part that is added to.
+/// Root of a schema. Only `spec` is retained, since nothing else is injected into.
 #[derive(Serialize, Deserialize)]
 struct Root {
     #[serde(default)]
@@ -86,7 +87,7 @@ struct Top {
     spec: Option<Thin>,
 }
 
-/// What of a schema decides whether a value fits it.
+/// The keywords of a schema that determine whether a value is valid.
 #[derive(Serialize, Deserialize, Default)]
 #[serde(rename_all = "camelCase", default)]
 struct Thin {
@@ -126,7 +127,8 @@ impl Definitions {
         }
     }
 
-    /// The schema of a version of the definition of this name; `None` where it is not there.
+    /// Returns the schema of a version of the named CRD, or `None` if the CRD or the version does
+    /// not exist.
     pub(crate) async fn schema(
         &self,
         name: &str,

@@ -1,4 +1,4 @@
-//! The answer to a database that is written, with what is known of the cluster.
+//! Computes the backup injection for a database, fetching the cluster state that it needs.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,31 +15,30 @@ use crate::k8s::backup_cache::Beside;
 use crate::object::ObjectRef;
 use crate::request::Request;
 
-/// How long all that is asked of the API server for one answer may take.
+/// Timeout for all lookups of one admission request.
 const BUDGET: Duration = Duration::from_secs(2);
 
-/// How long it may take for those who can wait.
+/// Timeout for each round of lookups outside admission.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// How often the core is asked again at most. What it asks depends on what it was told, three times in a
-/// row at most.
+/// Maximum number of lookup rounds. Lookups depend on earlier results, at most three levels deep.
 const ROUNDS: u32 = 6;
 
-/// Who answers.
+/// Computes backup injections, and runs the lookups that they need.
 pub struct Injector {
     source: Box<dyn Source>,
-    /// The accounts of the databases' operators.
+    /// User name patterns of the ServiceAccounts of database operators.
     pub(crate) operators: Vec<String>,
 }
 
 impl Injector {
-    /// One that asks by this client and knows these accounts.
+    /// Creates an injector that queries the API server.
     #[must_use]
     pub fn new(client: Client, accounts: &Accounts) -> Self {
         Self::asking(Box::new(Lookup::new(client)), accounts)
     }
 
-    /// One that asks this source.
+    /// Creates an injector that queries `source`.
     #[must_use]
     pub fn asking(source: Box<dyn Source>, accounts: &Accounts) -> Self {
         let named = |name: &str| format!("system:serviceaccount:*:{name}");
@@ -52,14 +51,15 @@ impl Injector {
         }
     }
 
-    /// What is added to the database of a request, and what is said.
+    /// Returns the patch and the warnings for the database in a request.
     pub async fn injection(&self, request: &Request, beside: &Beside) -> Injection {
         let deadline = Instant::now() + BUDGET;
         let attempt = |told: &Told| self.attempt(request, beside, told);
         self.ask_while(&mut Told::new(), deadline, attempt).await
     }
 
-    /// What comes of an attempt that is told all that it misses, as far as somebody tells.
+    /// Repeats `attempt`, running the lookups that it misses, until it misses none or `MAX_ROUNDS`
+    /// is reached.
     pub(crate) async fn ask_while<T>(
         &self,
         told: &mut Told,
@@ -76,8 +76,8 @@ impl Injector {
         attempt(told).0
     }
 
-    /// What `tell` says with all that is known around an object, for those who can wait: it is asked
-    /// again until it misses nothing.
+    /// Calls `evaluate` with the context of an object, and repeats it until no lookup is missing.
+    /// Uses the longer timeout, for callers outside admission.
     pub async fn settled<T>(
         &self,
         object: &ObjectRef,
@@ -108,7 +108,7 @@ impl Injector {
         let each = missed.into_iter().map(|question| async {
             let answer = timeout_at(deadline, self.source.answer(&question)).await;
             let answer = answer.unwrap_or_else(|_| {
-                tracing::warn!(?question, "no answer in time to what backups depend on");
+                tracing::warn!(?question, "lookup of backup dependency timed out");
                 Answer::Unknown
             });
             (question, answer)
@@ -116,7 +116,8 @@ impl Injector {
         join_all(each).await
     }
 
-    /// The answer by what was told so far, and what it would have been good to know.
+    /// Computes the injection from the results so far. Also returns the lookups that are still
+    /// missing.
     fn attempt(
         &self,
         request: &Request,
@@ -143,7 +144,7 @@ impl Injector {
     }
 }
 
-/// The schema of the object of a request.
+/// Returns the query for the schema of the object in a request.
 fn schema(request: &Request) -> Question {
     let written = request
         .object
@@ -156,7 +157,7 @@ fn schema_of(it: &ObjectRef) -> Question {
     Question::Schema(it.group.clone(), it.version.clone(), it.kind.clone())
 }
 
-/// The schema that was told.
+/// Returns the schema that was fetched for a query.
 fn schema_in<'t>(told: &'t Told, question: &Question) -> Option<&'t Schema> {
     match told.get(question) {
         Some(Answer::Schema(schema)) => Some(schema.as_ref()),
@@ -164,10 +165,9 @@ fn schema_in<'t>(told: &'t Told, question: &Question) -> Option<&'t Schema> {
     }
 }
 
-/// It is not known which defaults apply.
+/// Returns the result for when BackupDefaults are unavailable.
 fn unseen(why: &str) -> Injection {
-    let message =
-        format!("which BackupDefaults there are is not known ({why}); no backups are added");
+    let message = format!("BackupDefaults are unavailable ({why}); no backups are added");
     Injection {
         warnings: vec![message.clone()],
         left: Some(Left {

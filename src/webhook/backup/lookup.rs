@@ -1,8 +1,8 @@
-//! Questions to the API server while a database is written: small ones, each for one thing.
+//! Small, single-purpose API requests that are sent while a database is admitted.
 //!
-//! Of a secret only its metadata is asked for, which tells who wrote which keys. Where it was applied
-//! from a file its values stand in an annotation there too: nothing but the names of keys is taken out
-//! of the answer.
+//! For a Secret, only the metadata is requested, whose `managedFields` name its keys. If the Secret
+//! was applied from a file, an annotation holds its values too, so nothing but key names is taken
+//! from the response.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,15 +19,15 @@ use crate::backup::Secret;
 use crate::k8s::resources::of_kind;
 use crate::object::Object;
 
-/// Lists without what objects hold beside their metadata.
+/// `Accept` header for a metadata-only list.
 pub(crate) const NAMES: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
-/// One object without what it holds beside its metadata.
+/// `Accept` header for a metadata-only object.
 const NAME: &str = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
 
-/// The Services of plugins of CloudNativePG.
+/// Path that lists the Services of CloudNativePG plugins.
 const PLUGINS: &str = "/api/v1/services?labelSelector=cnpg.io%2FpluginName&limit=500";
 
-/// The API server.
+/// Client for raw GET requests.
 #[derive(Clone)]
 pub(crate) struct Api(pub(crate) Client);
 
@@ -43,12 +43,12 @@ impl Api {
     }
 }
 
-/// The path of a list that holds the object of this name alone.
+/// Returns the path of a list that selects one object by name.
 pub(crate) fn one(path: &str, name: &str) -> String {
     format!("{path}?fieldSelector=metadata.name%3D{name}")
 }
 
-/// The API server as who answers questions.
+/// Runs queries against the API server.
 pub(crate) struct Lookup {
     api: Api,
     definitions: Definitions,
@@ -78,7 +78,7 @@ struct Writer {
     fields_v1: Fields,
 }
 
-/// What somebody wrote of a secret.
+/// The keys of a Secret that one field manager owns.
 #[derive(Deserialize, Default)]
 struct Fields {
     #[serde(rename = "f:data", default)]
@@ -116,7 +116,7 @@ impl Lookup {
     async fn objects(&self, path: &str, (version, kind): (&str, &str)) -> kube::Result<Answer> {
         let list: List = self.api.get(path, NAMES).await?;
         let objects = list.items.into_iter().filter_map(|mut item| {
-            // Items of lists of metadata say that they are metadata.
+            // Items of a metadata-only list have the kind PartialObjectMetadata.
             item["apiVersion"] = version.into();
             item["kind"] = kind.into();
             Object::new(item).ok()
@@ -152,14 +152,14 @@ impl Source for Lookup {
     fn answer<'a>(&'a self, question: &'a Question) -> Awaited<'a> {
         Box::pin(async move {
             self.told(question).await.unwrap_or_else(|error| {
-                tracing::warn!(%error, ?question, "what backups depend on is not known");
+                tracing::warn!(%error, ?question, "lookup of backup dependency failed");
                 Answer::Unknown
             })
         })
     }
 }
 
-/// What is known of a secret that is there. Whoever writes no fields down leaves its keys untold.
+/// Returns the keys of an existing Secret. They are unknown if it has no managed fields for them.
 fn known(written: &Written) -> Secret {
     let each = written.metadata.managed_fields.iter();
     let keys = each.flat_map(|it| it.fields_v1.data.keys().chain(it.fields_v1.text.keys()));
@@ -172,7 +172,8 @@ fn known(written: &Written) -> Secret {
     }
 }
 
-/// Whether a text can be the name of a namespace or secret; others lead elsewhere in a path.
+/// Whether a string is a valid name for a namespace or Secret. Other strings could change the
+/// request path.
 fn is_name(text: &str) -> bool {
     let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
     text.len() <= 253

@@ -1,4 +1,4 @@
-//! What the core asks about a database that the watch does not keep, and what was answered so far.
+//! Queries for the objects that backup injection needs and that are not watched, and their results.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,45 +10,46 @@ use crate::backup::{Around, Schema, Secret};
 use crate::k8s::backup_cache::Beside;
 use crate::object::Object;
 
-/// Something that the API server knows.
+/// A lookup in the API server.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Question {
-    /// A namespace, by its name.
+    /// A namespace, by name.
     Namespace(String),
-    /// The Services of plugins, everywhere.
+    /// The Services of plugins, in all namespaces.
     Plugins,
-    /// A secret, by namespace and name.
+    /// A Secret, by namespace and name.
     Secret(String, String),
     /// The schema of a kind, by API group, version and kind.
     Schema(String, String, String),
 }
 
-/// What was answered.
+/// Result of a query.
 #[derive(Debug, Clone)]
 pub enum Answer {
-    /// These objects.
+    /// The matching objects.
     Objects(Vec<Object>),
-    /// This is known of a secret.
+    /// Existence and keys of a Secret.
     Secret(Secret),
-    /// This schema.
+    /// The schema of a kind.
     Schema(Arc<Schema>),
-    /// Nothing.
+    /// The lookup failed or timed out.
     Unknown,
 }
 
-/// An answer that may take a while.
+/// Future of a query result.
 pub type Awaited<'a> = BoxFuture<'a, Answer>;
 
-/// Who answers questions.
+/// Runs queries.
 pub trait Source: Send + Sync {
-    /// The answer to a question; nothing is known where it is not told.
+    /// Runs a query. The result is `Unknown` if it fails.
     fn answer<'a>(&'a self, question: &'a Question) -> Awaited<'a>;
 }
 
-/// What was answered so far.
+/// Results of the queries so far.
 pub(crate) type Told = BTreeMap<Question, Answer>;
 
-/// What is around a database, as far as it was told; what is asked beyond that is remembered.
+/// Serves the context of a database from the cache and the results so far, and records the queries
+/// that have no result yet.
 pub(crate) struct Asking<'a> {
     beside: &'a Beside,
     told: &'a Told,
@@ -66,12 +67,12 @@ impl<'a> Asking<'a> {
         }
     }
 
-    /// A kind that was asked for, and cannot be listed.
+    /// Returns a kind that was requested and cannot be listed.
     pub(crate) fn unlisted(&self) -> Option<String> {
         self.unlisted.borrow().clone()
     }
 
-    /// What was asked and not told yet.
+    /// Returns the queries that have no result yet.
     pub(crate) fn missed(self) -> BTreeSet<Question> {
         self.asked.into_inner()
     }

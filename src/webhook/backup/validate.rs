@@ -1,4 +1,4 @@
-//! Whether BackupDefaults that somebody writes can be used, beside those that are there.
+//! Validates BackupDefaults, on their own and against the existing ones.
 
 use std::sync::Arc;
 
@@ -9,9 +9,9 @@ use crate::policy::PolicyError;
 use crate::policy::spec::GROUP;
 use crate::request::{Operation, Request};
 
-/// The verdict on BackupDefaults; `None` where a request writes none. They are refused where they
-/// cannot be used as they are written, or tie with others. What is beside them is asked for only then: this
-/// stands before every verdict.
+/// Returns the verdict on BackupDefaults, or `None` if the request writes none. They are denied if
+/// they are invalid or tie with others. `cache` is called only for such a request, because this
+/// function runs before every verdict.
 pub fn verdict(request: &Request, beside: impl FnOnce() -> Arc<Beside>) -> Option<Verdict> {
     let writes = match request.operation {
         Operation::Create | Operation::Update => request.subresource.is_empty(),
@@ -22,7 +22,7 @@ pub fn verdict(request: &Request, beside: impl FnOnce() -> Arc<Beside>) -> Optio
         return None;
     }
     if written.is_leaving() {
-        return Some(Verdict::passed(request, "it is being deleted"));
+        return Some(Verdict::passed(request, "the object is being deleted"));
     }
     let (own, beside) = (written.reference(), beside());
     let others = beside

@@ -15,9 +15,10 @@ use tokio::time::{Instant, timeout_at};
 use crate::fault::Permission;
 use crate::request::User;
 
-/// How long a granted permission is cached.
+/// Cache lifetime of a granted permission.
 const GRANTED_TTL: Duration = Duration::from_secs(30);
-/// How long a missing permission is cached. It is short, so that a controller is recognized soon after it is installed.
+/// Cache lifetime of a missing permission. It is short, so that a controller is recognized soon
+/// after it is installed.
 const DENIED_TTL: Duration = Duration::from_secs(2);
 /// The cache is emptied when it has this many entries.
 const MAX_ENTRIES: usize = 10_000;
@@ -28,7 +29,7 @@ type Key = (String, Vec<String>, Permission);
 /// Whether each permission is granted, or why that is unknown.
 pub(super) type Decisions<'p> = BTreeMap<&'p Permission, Result<bool, String>>;
 
-/// Asks the API server what a user may do.
+/// Checks a user's permissions with the API server.
 pub(super) struct Authorizer {
     reviews: Api<SubjectAccessReview>,
     /// Decisions, each with its expiry.

@@ -1,7 +1,8 @@
 //! Recognizes controllers for the webhooks, and breaks the loop of one that is not recognized.
 //!
-//! Chaos Mesh injects again each time it cannot save its records. So if an account's status updates keep being denied, or
-//! its permissions cannot be checked, the updates that only save records are admitted, and an Event and a metric name it.
+//! Chaos Mesh injects again each time it cannot save its records. So if a user's status updates
+//! keep being denied, or its permissions cannot be checked, the updates that only save records are
+//! admitted, and an Event and a metric name the user.
 
 mod authorizer;
 
@@ -22,23 +23,23 @@ use crate::request::{Request, User};
 use crate::telemetry::metrics::{Family, metrics};
 use authorizer::Authorizer;
 
-/// An account counts as looping after this many denied status updates.
+/// A user counts as looping after this many denied status updates.
 const MAX_DENIALS: u32 = 2;
-/// An account's denials are forgotten after this long without a status update from it.
+/// A user's denials are forgotten after this long without a status update from it.
 const DENIAL_TTL: Duration = Duration::from_hours(1);
-/// Maximum number of accounts that are tracked. Beyond it, the least recent is dropped.
+/// Maximum number of users that are tracked. Beyond it, the least recent is dropped.
 const MAX_ACCOUNTS: usize = 256;
 /// Timeout of the SubjectAccessReviews of one request. The shortest webhook timeout is one second.
 const REVIEW_TIMEOUT: Duration = Duration::from_millis(600);
 
-/// Why an account is reported.
+/// Reason for reporting a user.
 #[derive(Clone, Copy)]
 enum Cause<'a> {
     RepeatedDenials,
     AuthorizationFailed(&'a str),
 }
 
-/// Recent status updates of an account that is not recognized.
+/// Recent status updates of a user that is not recognized.
 struct Suspect {
     denials: u32,
     last: Instant,
@@ -160,7 +161,7 @@ impl Controllers {
         suspect.is_some_and(|it| it.denials >= MAX_DENIALS && it.last.elapsed() < DENIAL_TTL)
     }
 
-    /// Adds denials to the record of an account, and returns their total.
+    /// Adds denials to the record of a user, and returns their total.
     fn track(&self, user: &User, denials: u32) -> u32 {
         let mut suspects = self.suspects();
         suspects.retain(|_, it| it.last.elapsed() < DENIAL_TTL);

@@ -1,9 +1,10 @@
-//! Reviews that are recorded, to be judged again: each with all that its verdict depended on, in a file of its
-//! own (`page`).
+//! Records reviews for replay. Each goes into its own file, with everything that its verdict
+//! depended on (`recorded_review`).
 //!
-//! No answer waits for it. What is answered is told in passing; one task writes it down (`writer`), with as much
-//! of the cluster as it takes to come to the same verdict (`part`). What it cannot keep up with is left out and
-//! counted. A folder holds so many bytes at most, and the oldest files make way (`ring`).
+//! Recording never delays a response. Reviews are queued for one task (`writer`), which stores as
+//! much of the cluster as is needed to reproduce the verdict (`subset`). Reviews that it cannot
+//! keep up with are dropped and counted. The directory has a size limit, and the oldest files are
+//! deleted first (`ring`).
 
 mod names;
 mod page;
@@ -28,39 +29,39 @@ use crate::ledger::Reservation;
 use crate::telemetry::metrics::{Family, metrics};
 use writer::Writer;
 
-/// How many reviews may wait to be written. Each holds the view it was judged with.
+/// Maximum number of queued reviews. Each holds the view that it was judged against.
 const WAITING: usize = 32;
-/// How many bytes they may have together.
+/// Maximum total size of the queued bodies, in bytes.
 const ROOM: usize = 16 << 20;
-/// How many bytes one permit stands for.
+/// Bytes per memory permit.
 const UNIT: usize = 1 << 10;
 
-/// What a verdict was made of.
+/// Inputs of a verdict.
 #[derive(Debug)]
 pub struct Basis {
-    /// The instant of the judgement.
+    /// Time of the verdict.
     pub now: Timestamp,
-    /// What it was judged with; where it was not, who else decided.
+    /// Inputs of `judge`, or a description of the validator that decided instead.
     pub judged: Result<Judged, &'static str>,
 }
 
-/// What the judge was given.
+/// Cluster state that was passed to `judge`.
 #[derive(Debug)]
 pub struct Judged {
     /// The cluster and the policies.
     pub view: View,
-    /// What others had been promised, and counted as live.
+    /// Reservations of other experiments that counted as live.
     pub others: Vec<Reservation>,
 }
 
-/// A review that was answered.
+/// A review that is queued for recording.
 struct Taken {
     body: Vec<u8>,
     verdict: Verdict,
     basis: Basis,
 }
 
-/// Where it is told what was answered.
+/// Handle for recording reviews.
 #[derive(Debug, Clone)]
 pub struct Recorder {
     sender: mpsc::Sender<(Taken, OwnedSemaphorePermit)>,
@@ -68,21 +69,22 @@ pub struct Recorder {
 }
 
 impl Recorder {
-    /// A recorder, and the work to be done for it.
+    /// Returns the recorder and the future that writes the files.
     pub fn of(recording: Recording) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (sender, taken) = mpsc::channel(WAITING);
         let room = Arc::new(Semaphore::new(ROOM / UNIT));
         (Self { sender, room }, work(taken, recording))
     }
 
-    /// The same where recording is wanted; the work is one of these tasks.
+    /// Creates a recorder if recording is enabled, and adds its future to `tasks`.
     pub fn start(recording: Option<Recording>, tasks: &mut Vec<Task>) -> Option<Self> {
         let (recorder, work) = Self::of(recording?);
         tasks.push(Box::pin(work));
         Some(recorder)
     }
 
-    /// Has the body of a review written down with its verdict. What passes without being judged is not.
+    /// Queues the body of a review and its verdict. Skips requests that passed without being
+    /// judged.
     pub fn record(&self, body: Vec<u8>, verdict: Verdict, basis: Basis) {
         if verdict.passed.is_some() {
             return;
@@ -101,8 +103,8 @@ impl Recorder {
     }
 }
 
-/// Writes what is told until nobody is left to tell it. It rests as long as it worked, so that answers have the
-/// processor too.
+/// Writes queued reviews until all senders are dropped. After each one it sleeps for as long as it
+/// worked, to leave CPU for admission.
 async fn work(mut taken: mpsc::Receiver<(Taken, OwnedSemaphorePermit)>, recording: Recording) {
     let mut writer = Writer::new(recording.clone());
     while let Some((next, room)) = taken.recv().await {

@@ -1,4 +1,4 @@
-//! Recorded reviews with other names, that can be given to others.
+//! Pseudonymizes recorded reviews, so that they can be shared.
 
 use std::hash::{BuildHasher as _, RandomState};
 
@@ -10,13 +10,14 @@ use crate::ledger::{Ledger, Reservation};
 use crate::object::Object;
 use crate::policy::Reason;
 
-/// Why a verdict does not follow from a page with other names.
-const CUT: &str = "with other names the verdict is another: something looks into words";
+/// Reason why a pseudonymized recording does not reproduce its verdict.
+const CUT: &str = "the verdict changes when names are pseudonymized, because it depends on the contents of a string";
 
-/// Gives pages other names: the same within one process, by a salt that nobody is told.
+/// Pseudonymizes recordings. Pseudonyms are stable within one process, and the salt is never
+/// disclosed.
 pub(super) struct Names(Hashing);
 
-/// A salt that nobody can guess: hashed with keys that the operating system drew.
+/// Returns an unpredictable salt, derived from random keys of the operating system.
 #[must_use]
 pub fn salt() -> String {
     let state = RandomState::new();
@@ -29,7 +30,8 @@ impl Names {
         Self(Hashing::new(&salt()))
     }
 
-    /// The same page with other names. Its answer is given anew, since it is made of names.
+    /// Returns a pseudonymized copy of a recording. The response is recomputed, since it contains
+    /// names.
     pub(super) fn renamed(&self, page: &Page) -> Result<Page, String> {
         let text = |text: &String| self.0.text(text);
         let texts = |texts: &[String]| texts.iter().map(text).collect();
@@ -54,7 +56,7 @@ impl Names {
         };
         renamed.review["request"]["uid"] = page.uid.as_str().into();
         if page.beyond.is_some() {
-            // What was answered cannot be said in other names.
+            // The response cannot be recomputed with pseudonyms.
             renamed.review["response"] = outline(&response);
             return Ok(renamed);
         }
@@ -88,7 +90,7 @@ impl Names {
     }
 }
 
-/// What of a response has no names in it: the decision, and the reasons that are not rules' own.
+/// Returns the parts of a response that contain no names: the decision, and the built-in reasons.
 fn outline(response: &Value) -> Value {
     let causes = response.pointer("/status/details/causes");
     let causes = causes.and_then(Value::as_array).into_iter().flatten();

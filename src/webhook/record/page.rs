@@ -1,4 +1,4 @@
-//! One recorded review as a file: the review with its answer, and what the answer depended on.
+//! File format of a recorded review: the request, the response, and the inputs of the verdict.
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,7 @@ use crate::request::Request;
 use crate::webhook::reservations::judge_beside;
 use crate::webhook::review;
 
-/// The version of the shape of these files.
+/// Version of the file format.
 const VERSION: &str = "1";
 
 /// The values of `recognition`.
@@ -32,76 +32,79 @@ pub(super) const RECOGNITIONS: [(&str, Recognition); 4] = [
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Page {
-    /// Version of this shape.
+    /// Version of the file format.
     pub version: String,
-    /// The version of firebreak that answered.
+    /// Version of firebreak that handled the request.
     pub firebreak: String,
-    /// The instant of the judgement.
+    /// Time of the verdict.
     pub now: Timestamp,
-    /// The uid of the review, as the log has it.
+    /// UID of the review, as in the log.
     pub uid: String,
-    /// Why the verdict does not follow from what is here, where it does not.
+    /// Reason why the verdict cannot be reproduced from this recording, if it cannot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub beyond: Option<String>,
-    /// The AdmissionReview: the request as it was asked, and the response as it was answered.
+    /// The AdmissionReview, with both the request and the response.
     pub review: Value,
-    /// Why the cluster was not available, where it was not.
+    /// Reason why the cluster state was unavailable, if it was.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unavailable: Option<String>,
-    /// Whether there may have been other policies than those that are here, because nobody had seen them for too long.
+    /// Whether the policy cache was stale, so that other policies may have existed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub outdated: bool,
-    /// The accounts that were known beside the usual ones.
+    /// ServiceAccounts that were configured in addition to the built-in ones.
     pub accounts: Known,
-    /// What authorization said about the sender. Absent: controllers were recognized by name.
+    /// Result of recognizing the sender by authorization. If absent, controllers were recognized by
+    /// name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recognition: Option<String>,
-    /// What others had been promised, and counted as live.
+    /// Reservations of other experiments that counted as live.
     pub promised: BlastLedgerSpec,
     /// The kinds that could not be listed.
     pub unlisted: Vec<Unlisted>,
-    /// API group and kind of what is listed whole, so that what is not here is not there.
+    /// API group and kind of each completely listed kind. An object of these kinds that is absent
+    /// here did not exist.
     pub listed: Vec<(String, String)>,
-    /// Whether this is all that was known of the cluster, and not the part that the verdict followed from.
+    /// Whether `world` is the entire cached cluster state, and not only the subset that the verdict
+    /// depends on.
     pub whole: bool,
-    /// The cluster, its policies and exemptions among it, as a snapshot has them.
+    /// The cluster objects, including policies and exemptions, in snapshot format.
     pub world: Vec<Value>,
 }
 
-/// Accounts that were added by settings.
+/// ServiceAccounts that were added by settings.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Known {
-    /// Of chaos tools.
+    /// ServiceAccounts of chaos tools.
     pub tools: Vec<String>,
-    /// Of operators of databases.
+    /// ServiceAccounts of database operators.
     pub operators: Vec<String>,
 }
 
-/// A kind whose objects could not be known.
+/// A kind that could not be listed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unlisted {
     /// API group.
     pub group: String,
     /// Kind.
     pub kind: String,
-    /// Why.
+    /// Reason why it could not be listed.
     pub why: String,
 }
 
-/// All that a verdict is made of, read from a page.
+/// Inputs of a verdict, restored from a recording.
 pub struct Scene {
     /// The request.
     pub request: Request,
     /// The cluster and the policies.
     pub view: View,
-    /// What others had been promised.
+    /// Reservations of other experiments.
     pub others: Vec<Reservation>,
-    /// The instant.
+    /// Time of the verdict.
     pub now: Timestamp,
 }
 
 impl Page {
-    /// A page with a review and nothing that it depends on.
+    /// Creates a recording of a review, without any cluster state.
     #[must_use]
     pub fn new(uid: &str, now: Timestamp, review: Value) -> Self {
         Self {
@@ -123,10 +126,10 @@ impl Page {
         }
     }
 
-    /// Reads a page.
+    /// Parses a recording.
     ///
     /// # Errors
-    /// When it is none, or of another version.
+    /// Fails if the text is not a recording, or has another format version.
     pub fn read(text: &str) -> Result<Self, String> {
         let page: Self = serde_json::from_str(text).map_err(|error| error.to_string())?;
         if page.version == VERSION {
@@ -137,10 +140,10 @@ impl Page {
         }
     }
 
-    /// The page as text: a field a line, and of lists an entry a line, so that people find their way in it.
+    /// Serializes the recording as JSON, with one field or list entry per line for readability.
     ///
     /// # Errors
-    /// When it cannot be written.
+    /// Fails if serialization fails.
     pub fn write(&self) -> serde_json::Result<String> {
         let Value::Object(fields) = serde_json::to_value(self)? else {
             return Ok(String::new());
@@ -167,10 +170,10 @@ impl Page {
         Ok(format!("{{\n{}\n}}\n", fields.join(",\n")))
     }
 
-    /// What the verdict is made of.
+    /// Restores the inputs of the verdict.
     ///
     /// # Errors
-    /// When something in the page is not what it is there for.
+    /// Fails if the review, an object or the reservations are invalid.
     pub fn scene(&self) -> Result<Scene, String> {
         let (_, request) = review::read(self.review.to_string().as_bytes())
             .map_err(|problem| format!("review: {problem}"))?;
@@ -214,10 +217,10 @@ impl Page {
         })
     }
 
-    /// What is answered to this verdict, as it is on the wire.
+    /// Returns the admission response for a verdict, in wire format.
     ///
     /// # Errors
-    /// When it cannot be written.
+    /// Fails if serialization fails.
     pub fn response(&self, verdict: &Verdict) -> serde_json::Result<Value> {
         let answer = review::answer(self.uid.clone(), verdict);
         let mut answer = serde_json::to_value(answer)?;
@@ -226,7 +229,7 @@ impl Page {
 }
 
 impl Scene {
-    /// The verdict, with these policies in place of those that were in force where there are some.
+    /// Judges the request again. If `policies` is set, it replaces the recorded policies.
     #[must_use]
     pub fn verdict(&self, policies: Option<&PolicySet>) -> Verdict {
         let mut view = self.view.clone();
@@ -237,7 +240,8 @@ impl Scene {
         }
         let (request, now) = (&self.request, self.now);
         let alone = judge(&view.inventory, &view.policies, request, now);
-        // Whoever is denied anyway is promised nothing, and nobody asks what others were.
+        // A request that is denied anyway reserves nothing, so other reservations are not
+        // consulted.
         if self.others.is_empty() || alone.decision == Decision::Deny {
             alone
         } else {

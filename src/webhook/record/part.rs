@@ -1,19 +1,20 @@
-//! How much of a cluster is recorded with a verdict.
+//! Selects the subset of the cluster that is recorded with a verdict.
 
 use std::collections::BTreeSet;
 
 use crate::inventory::{Excerpts, Inventory, Spot};
 use crate::judge::Verdict;
 
-/// A part of a cluster: whatever may matter anywhere, and of the rest what is where an experiment reaches.
+/// A subset of the cluster: the objects that can matter anywhere, and those in the namespaces and
+/// on the nodes that an experiment reaches.
 pub(super) struct Part {
     namespaces: BTreeSet<String>,
-    /// The nodes that count; every one where that is `None`.
+    /// Nodes to include. `None` means all.
     nodes: Option<BTreeSet<String>>,
 }
 
 impl Part {
-    /// The part that a verdict reaches.
+    /// Returns the subset that a verdict depends on.
     pub(super) fn of(verdict: &Verdict, inventory: &Inventory) -> Self {
         let mut namespaces = BTreeSet::from([verdict.subject.namespace.clone()]);
         let blast = verdict.assessment.as_ref().map(|it| &it.blast);
@@ -38,7 +39,7 @@ impl Part {
         }
     }
 
-    /// Whether an object is in it.
+    /// Whether the subset includes an object.
     fn has(&self, spot: Spot<'_>) -> bool {
         match spot.kind {
             ("", "Namespace") => self.namespaces.contains(spot.name),
@@ -51,7 +52,7 @@ impl Part {
         }
     }
 
-    /// Its objects.
+    /// Returns the objects in the subset.
     pub(super) fn objects(&self, excerpts: &Excerpts) -> Vec<serde_json::Value> {
         excerpts.objects(|spot| self.has(spot))
     }

@@ -1,5 +1,5 @@
-//! The folder of recorded reviews: a file each, written whole or not at all, the oldest removed where there is no
-//! room for another.
+//! Size-limited directory of recorded reviews, one file each. Files are written atomically, and the
+//! oldest are deleted to make space.
 
 use std::collections::VecDeque;
 use std::fs::{self, DirBuilder, OpenOptions};
@@ -7,21 +7,21 @@ use std::io::{self, Write as _};
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
-/// How files end that are whole, and those that are being written.
+/// Extension of complete files. Files that are still being written have `PARTIAL_EXTENSION`.
 const WHOLE: &str = "json";
 const BEGUN: &str = "part";
 
-/// The files of a folder.
+/// A directory with a size limit.
 pub(super) struct Ring {
     folder: PathBuf,
     most: u64,
-    /// Those that are there, oldest first, with their bytes; not known before the first is written, and after
-    /// anything went wrong.
+    /// Existing files with their sizes, oldest first. `None` before the first write and after any
+    /// error.
     files: Option<VecDeque<(PathBuf, u64)>>,
 }
 
 impl Ring {
-    /// The files of this folder, with so many bytes at most.
+    /// Creates a ring that holds at most `max_bytes` in `directory`.
     pub(super) fn new(folder: PathBuf, most: u64) -> Self {
         Self {
             folder,
@@ -30,16 +30,17 @@ impl Ring {
         }
     }
 
-    /// Writes a file of this name, which sorts behind those before it. Whoever is killed meanwhile leaves no half
-    /// of it.
+    /// Writes a file atomically, so that a killed process leaves no partial recording. `name` must
+    /// sort after all earlier names.
     ///
     /// # Errors
-    /// When it cannot be written, or is larger than all may be together.
+    /// Fails if the file cannot be written, or is larger than the size limit of the directory.
     pub(super) fn put(&mut self, name: &str, text: &str) -> io::Result<()> {
         let bytes = text.len() as u64;
         if bytes > self.most {
             let most = self.most;
-            let why = format!("{bytes} bytes for one review, expected {most} or less");
+            let why =
+                format!("recording of {bytes} bytes exceeds the directory limit of {most} bytes");
             return Err(io::Error::new(io::ErrorKind::FileTooLarge, why));
         }
         let mut files = match self.files.take() {
@@ -60,7 +61,8 @@ impl Ring {
         Ok(())
     }
 
-    /// What is in the folder, which is made where it is not there. What was begun by one who died is removed.
+    /// Lists the directory, creating it if necessary. Deletes partial files left by a crashed
+    /// process.
     fn look(&self) -> io::Result<VecDeque<(PathBuf, u64)>> {
         DirBuilder::new()
             .recursive(true)
@@ -82,7 +84,7 @@ impl Ring {
     }
 }
 
-/// Removes a file that may be gone already.
+/// Deletes a file if it exists.
 fn removed(path: &Path) -> io::Result<()> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
@@ -90,7 +92,7 @@ fn removed(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Writes a file under another name first.
+/// Writes a temporary file and renames it.
 fn write(path: &Path, text: &str) -> io::Result<()> {
     let begun = path.with_extension(BEGUN);
     let mut how = OpenOptions::new();
@@ -100,7 +102,7 @@ fn write(path: &Path, text: &str) -> io::Result<()> {
         .and_then(|mut file| file.write_all(text.as_bytes()));
     let written = written.and_then(|()| fs::rename(&begun, path));
     if written.is_err() {
-        // Where there is no room, half a file takes what there is.
+        // On a full disk, the partial file would use up the remaining space.
         let _ = fs::remove_file(&begun);
     }
     written

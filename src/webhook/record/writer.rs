@@ -1,5 +1,5 @@
-//! Writes reviews down. Each is judged again by what is written of it, and more of the cluster is taken until the
-//! answer is the same.
+//! Writes recordings. Each review is replayed from a subset of the cluster first. If the response
+//! differs, the entire cluster state is recorded.
 
 use serde_json::Value;
 
@@ -15,18 +15,18 @@ use crate::policy::Reason;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::webhook::review;
 
-/// Why a verdict does not follow from what is recorded.
-const LEDGER: &str = "what was reserved could not be read or written";
-const OTHERWISE: &str = "what was recorded of the cluster gives another answer";
+/// Reasons why a recording does not reproduce its verdict.
+const LEDGER: &str = "the reservations could not be read or written";
+const OTHERWISE: &str = "the recorded cluster state produces a different response";
 
-/// How many characters of a uid are in the name of its file.
+/// Maximum number of characters of the UID in a file name.
 const LONGEST_UID: usize = 64;
 
-/// Whoever writes reviews down.
+/// Writes recordings to the directory.
 pub(super) struct Writer {
     ring: Ring,
     names: Option<Names>,
-    /// Whether it was told that nothing can be written.
+    /// Whether the last write failed, which has then been logged.
     troubled: bool,
 }
 
@@ -39,7 +39,7 @@ impl Writer {
         }
     }
 
-    /// Writes a review down; tells once that it cannot, and once that it can again.
+    /// Records a review. Logs only the first failure, and the recovery.
     pub(super) fn write(&mut self, taken: &Taken) {
         let written = self.page(taken).and_then(|page| {
             let text = page.write().map_err(|error| error.to_string())?;
@@ -49,8 +49,8 @@ impl Writer {
         let outcome = if written.is_ok() { "Written" } else { "Failed" };
         metrics().count(Family::Recorded, &[outcome]);
         match written {
-            Err(why) if !self.troubled => tracing::warn!(why, "a review could not be recorded"),
-            Ok(()) if self.troubled => tracing::info!("reviews are recorded again"),
+            Err(why) if !self.troubled => tracing::warn!(why, "failed to record AdmissionReview"),
+            Ok(()) if self.troubled => tracing::info!("recording of AdmissionReviews recovered"),
             Ok(()) | Err(_) => {}
         }
         self.troubled = outcome == "Failed";
@@ -65,7 +65,7 @@ impl Writer {
     }
 }
 
-/// The name of a page's file: they sort by time.
+/// Returns the file name of a recording. Names sort by time.
 fn name(page: &Page) -> String {
     let at = format!("{:.9}", page.now).replace(':', "-");
     let fits = |it: &char| it.is_ascii_alphanumeric() || *it == '-';
@@ -73,12 +73,12 @@ fn name(page: &Page) -> String {
     format!("{}_{uid}", at.replace('.', "-"))
 }
 
-/// The page of a review, with as much of the cluster as it takes.
+/// Builds the recording of a review, with as much cluster state as the verdict needs.
 fn page(taken: &Taken) -> Result<Page, String> {
     let mut review: Value = serde_json::from_slice(&taken.body).map_err(|it| it.to_string())?;
     let (uid, request) = review::read(&taken.body).map_err(|problem| problem.to_string())?;
     if request.target.group.is_empty() && request.target.kind == "Secret" {
-        return Err("it is about a Secret".to_owned());
+        return Err("requests for Secrets are never recorded".to_owned());
     }
     for object in ["object", "oldObject"] {
         let metadata = review.pointer_mut(&format!("/request/{object}/metadata"));
@@ -97,7 +97,7 @@ fn page(taken: &Taken) -> Result<Page, String> {
         }
     };
     let excerpts = judged.view.inventory.excerpts();
-    let excerpts = excerpts.ok_or("it is not kept what the cluster is made of")?;
+    let excerpts = excerpts.ok_or("the cache does not retain objects for recording")?;
     around(&mut page, judged, excerpts);
     let reached = Part::of(&taken.verdict, &judged.view.inventory);
     page.world = reached.objects(excerpts);
@@ -114,7 +114,7 @@ fn page(taken: &Taken) -> Result<Page, String> {
     Ok(page)
 }
 
-/// Writes down what a verdict depends on beside objects.
+/// Records the inputs of a verdict other than objects.
 fn around(page: &mut Page, judged: &Judged, excerpts: &Excerpts) {
     let (inventory, policies) = (&judged.view.inventory, &judged.view.policies);
     let accounts = policies.accounts();
@@ -146,7 +146,7 @@ fn around(page: &mut Page, judged: &Judged, excerpts: &Excerpts) {
 }
 
 impl Page {
-    /// Whether the answer follows from what is written here.
+    /// Whether replaying the recording gives the recorded response.
     fn is_told(&self) -> Result<bool, String> {
         let again = self.response(&self.scene()?.verdict(None));
         let again = again.map_err(|error| error.to_string())?;

@@ -1,5 +1,4 @@
-//! An AdmissionReview on the wire: the request as the API server sends it, the answer as it reads
-//! it.
+//! Wire format of AdmissionReview requests and responses.
 
 mod response;
 mod uid;
@@ -20,35 +19,35 @@ use crate::request::{Operation, Request, ResourceRef, User, Wording};
 const API_VERSION: &str = "admission.k8s.io/v1";
 const KIND: &str = "AdmissionReview";
 
-/// A body that is no AdmissionReview that could be answered.
+/// Error parsing a request body as an AdmissionReview.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NotAReview {
-    /// It is no JSON.
-    #[error("the body is no JSON: {0}")]
+    /// The body is not valid JSON.
+    #[error("request body is not valid JSON: {0}")]
     Json(String),
-    /// It is JSON of another shape.
-    #[error("the body is no AdmissionReview: {0}")]
+    /// The body is JSON, but does not have the structure of an AdmissionReview.
+    #[error("request body is not a valid AdmissionReview: {0}")]
     Shape(String),
-    /// It is a review in another version.
+    /// The body has another kind or API version.
     #[error(
-        "the body is \"{kind}\" of \"{api_version}\", expected AdmissionReview of {API_VERSION}"
+        "request body has kind \"{kind}\" and apiVersion \"{api_version}\", expected AdmissionReview and {API_VERSION}"
     )]
     Version {
-        /// What it says it is.
+        /// The `kind` of the body.
         kind: String,
-        /// In which version.
+        /// The `apiVersion` of the body.
         api_version: String,
     },
-    /// The object in it is no Kubernetes object.
+    /// An embedded object is not a valid Kubernetes object.
     #[error("request.{field}: {problem}")]
     Object {
-        /// Which one.
+        /// Name of the field: `object` or `oldObject`.
         field: &'static str,
-        /// What is wrong.
+        /// Description of the error.
         problem: String,
     },
-    /// It is longer than what is read of any.
-    #[error("the body is over {0} bytes, the most that is read")]
+    /// The body exceeds this size limit, in bytes.
+    #[error("request body exceeds the limit of {0} bytes")]
     Long(usize),
 }
 
@@ -129,10 +128,10 @@ enum Asking {
     Connect,
 }
 
-/// Reads a review: its uid, which the answer repeats, and the request.
+/// Parses an AdmissionReview. Returns its UID, which the response must repeat, and the request.
 ///
 /// # Errors
-/// When the body is no AdmissionReview of version v1 with a request.
+/// Fails unless the body is a v1 AdmissionReview with a request.
 pub fn read(body: &[u8]) -> Result<(String, Request), NotAReview> {
     let review: Review = serde_json::from_slice(body).map_err(|error| match error.classify() {
         Category::Data => NotAReview::Shape(error.to_string()),

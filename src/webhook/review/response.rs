@@ -1,4 +1,4 @@
-//! The answer: a verdict, or what is added to a database.
+//! Builds admission responses from verdicts and backup injections.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,11 @@ use crate::backup::{Injection, Patch, additions, cut};
 use crate::judge::{Decision, Verdict};
 use crate::policy::Violation;
 
-/// All warnings of one answer together, in characters: the API server cuts what is longer.
+/// Maximum total length of the warnings of a response, in characters. The API server truncates
+/// longer ones.
 const WARNINGS: usize = 4096;
 
-/// The answer on the wire.
+/// An AdmissionReview that carries a response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
@@ -41,7 +42,7 @@ struct Response {
     audit_annotations: BTreeMap<&'static str, String>,
 }
 
-/// The answer that carries a verdict back under the uid of its request.
+/// Returns the response for a verdict.
 #[must_use]
 pub fn answer(uid: String, verdict: &Verdict) -> Answer {
     let denied = verdict.decision == Decision::Deny;
@@ -55,10 +56,11 @@ pub fn answer(uid: String, verdict: &Verdict) -> Answer {
     })
 }
 
-/// The answer that adds something to a database, or says why it does not. Nothing is ever refused by it.
+/// Returns the response for a backup injection: a patch, or the reason why there is none. It always
+/// allows the request.
 ///
 /// # Errors
-/// When the patch cannot be written.
+/// Fails if the patch cannot be serialized.
 pub fn injected(uid: String, injection: &Injection) -> serde_json::Result<Answer> {
     let response = Response {
         uid,
@@ -78,7 +80,8 @@ pub fn injected(uid: String, injection: &Injection) -> serde_json::Result<Answer
     }))
 }
 
-/// The answer to a review that cannot be read but for its uid: nothing is added, and nothing refused.
+/// Returns the mutating webhook's response to a review of which only the UID can be parsed. It
+/// allows the request unchanged.
 #[must_use]
 pub fn untouched(uid: String, problem: &NotAReview) -> Answer {
     Answer::of(Response {
@@ -89,11 +92,12 @@ pub fn untouched(uid: String, problem: &NotAReview) -> Answer {
     })
 }
 
-/// The same of a review that was to be judged: what it asks for is not known, so it is refused. Any other answer
-/// counts as none, and where none is needed the request would go ahead.
+/// Returns the validating webhook's response to a review of which only the UID can be parsed. It
+/// denies the request, whose effect is unknown. An HTTP error would count as a webhook failure, and
+/// a webhook that fails open would admit the request.
 #[must_use]
 pub fn unread(uid: String, problem: &NotAReview) -> Answer {
-    let message = format!("firebreak permits nothing that it cannot read: {problem}");
+    let message = format!("firebreak denies requests that it cannot parse: {problem}");
     Answer::of(Response {
         uid,
         allowed: false,
@@ -108,14 +112,14 @@ pub fn unread(uid: String, problem: &NotAReview) -> Answer {
     })
 }
 
-/// The patch of an answer that came over the wire; `None` where there is none that can be read.
+/// Decodes the patch of a serialized response. Returns `None` if it is missing or invalid.
 #[must_use]
 pub fn patch(answer: &Value) -> Option<Patch> {
     let text = answer.pointer("/response/patch")?.as_str()?;
     serde_json::from_slice(&STANDARD.decode(text).ok()?).ok()
 }
 
-/// What the audit log is told of an injection.
+/// Returns the audit annotations for an injection.
 fn added(injection: &Injection) -> BTreeMap<&'static str, String> {
     let mut annotations = BTreeMap::new();
     if let Some(defaults) = &injection.defaults {
@@ -155,7 +159,8 @@ fn status(verdict: &Verdict) -> Value {
         .violations
         .iter()
         .filter(|violation| violation.exempted_by.is_none());
-    // Whoever drains a node tries again after a 429, as after the refusal of a budget.
+    // Clients that drain a node retry after a 429, as they do when a PodDisruptionBudget blocks an
+    // eviction.
     let (code, reason) = match subject.kind.as_str() {
         "Eviction" => (429, "TooManyRequests"),
         _ => (403, "Forbidden"),
@@ -174,7 +179,7 @@ fn status(verdict: &Verdict) -> Value {
     })
 }
 
-/// The warnings that are not cut.
+/// Returns the leading warnings that fit into `MAX_WARNING_CHARS`.
 fn fitting(warnings: &[String]) -> Vec<String> {
     let mut left = WARNINGS;
     let fits = |warning: &&String| {

@@ -1,12 +1,13 @@
-//! The uid of a review that cannot be read otherwise: it is nested deeper than is read, or was cut.
+//! Extracts the UID from a review that cannot be parsed because it is nested too deeply or was
+//! truncated.
 
 use std::fmt;
 
 use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, Visitor};
 
-/// The uid of a review that is none otherwise. The API server writes it before the objects, so that the beginning
-/// of a review is enough.
+/// Returns the UID of a review that is otherwise invalid. The API server writes it before the
+/// objects, so the start of the body is enough.
 #[must_use]
 pub fn uid(body: &[u8]) -> Option<String> {
     let mut found = None;
@@ -14,13 +15,13 @@ pub fn uid(body: &[u8]) -> Option<String> {
         path: &["request", "uid"],
         found: &mut found,
     };
-    // What comes after it may be anything, or be missing.
+    // Ignore errors: the rest of the body may be invalid or missing.
     let _ = seek.deserialize(&mut serde_json::Deserializer::from_slice(body));
     found
 }
 
-/// Looks for the text at a path, and keeps it whatever becomes of the rest. What lies beside the path is passed
-/// over, however deep it is.
+/// Finds the string at a path, and retains it even if parsing fails later. Values off the path are
+/// skipped at any depth.
 struct Seek<'a> {
     path: &'a [&'a str],
     found: &'a mut Option<String>,

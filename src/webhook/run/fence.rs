@@ -1,5 +1,6 @@
-//! The fence before the cluster: what says that it is of a run is made only while that run is injecting it. The
-//! run is read from the store itself, so that who stood still for a while finds that time has gone on.
+//! The fence: an object that claims to belong to a run can be created only while that run is
+//! injecting it. The run is read from etcd, not from a cache, so that a replica that was stalled
+//! cannot inject for a run that has moved on.
 
 use kube::Client;
 use serde_json::Value;
@@ -14,29 +15,30 @@ use crate::run::pin;
 use crate::run::pin::{FENCE, RUN_NAMESPACE, RUN_UID};
 use crate::run::spec::status::PhaseWord;
 
-/// Where the label is by which an object says whose it is.
+/// Field path of the label that names the run of an object.
 const FIELD: &str = "metadata.labels";
 
-/// Reads the runs that objects say they are of.
+/// Checks objects against the runs that they claim to belong to.
 pub struct Fence {
     reach: Reach,
-    /// The only one who makes them.
+    /// firebreak's ServiceAccount, the only user that may create such objects.
     account: String,
 }
 
-/// What the fence says to an object.
+/// Result of checking an object against its run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Said {
-    /// It is what the run injects; whether it may be is judged as of any other.
+    /// The object is the one that the run injects. It still has to be judged like any other.
     Fits,
-    /// It is what the run injects, and was judged as what the run does with it.
+    /// The object is the one that the run injects, and was already judged as the run's native
+    /// fault.
     Judged,
-    /// It is not; a phrase.
+    /// The object does not match the run, for this reason.
     Refused(String),
 }
 
 impl Fence {
-    /// One that reads runs by this client, for a program that lies in this namespace.
+    /// Creates a fence for a firebreak installation in `namespace`.
     #[must_use]
     pub fn new(client: Client, namespace: &str) -> Self {
         Self {
@@ -45,25 +47,28 @@ impl Fence {
         }
     }
 
-    /// The verdict on the creation of something that says it is of a run; `None` where it is to be judged like
-    /// everything else.
+    /// Returns the verdict on the creation of an object that claims to belong to a run, or `None`
+    /// if the request is to be judged normally.
     pub async fn verdict(&self, request: &Request) -> Option<Verdict> {
         let own = request.user.name == self.account;
         if own && is_tried(request) {
-            let why = "whoever tries it has judged what it does";
+            let why = "dry run of a native fault that firebreak has already judged";
             return Some(Verdict::passed(request, why));
         }
         let object = claimed(request)?;
         let said = if own {
             Box::pin(self.said(object)).await
         } else {
-            Said::Refused(format!("what is of a run is made by {}", self.account))
+            Said::Refused(format!(
+                "objects of a run can be created only by {}",
+                self.account
+            ))
         };
         match said {
             Said::Fits => None,
             Said::Judged => Some(Verdict::passed(
                 request,
-                "it is a part of a run, which was judged",
+                "the object belongs to a run that was already judged",
             )),
             Said::Refused(why) => Some(judge::forbid(request, Reason::NotOfItsRun, FIELD, &why)),
         }
@@ -76,26 +81,31 @@ impl Fence {
         match self.reach.get(&own(RUN, (place, name))).await {
             Ok(Some(run)) => match Stored::read(run) {
                 Ok(run) => said(object, &run),
-                Err(problem) => Said::Refused(format!("its run cannot be read: {problem}")),
+                Err(problem) => Said::Refused(format!(
+                    "failed to parse the ExperimentRun of this object: {problem}"
+                )),
             },
-            Ok(None) => Said::Refused(format!("there is no run {place}/{name}")),
-            Err(failure) => Said::Refused(format!("its run cannot be read: {failure}")),
+            Ok(None) => Said::Refused(format!("ExperimentRun {place}/{name} does not exist")),
+            Err(failure) => Said::Refused(format!(
+                "failed to get the ExperimentRun of this object: {failure}"
+            )),
         }
     }
 }
 
-/// Whether it is what a run does without a tool, tried before its time: nothing comes of that.
+/// Whether the request is a dry run of a native fault ahead of its injection, which has no effect.
 fn is_tried(request: &Request) -> bool {
     let object = request.object.as_ref().filter(|_| request.dry_run);
     object.is_some_and(|it| is_of_native(it) && it.annotation(FENCE).is_some())
 }
 
-/// Whether runs make such objects without a tool. What they do with them was judged as that.
+/// Whether runs create this kind for native faults, which are judged as faults and not as objects.
 fn is_of_native(object: &Object) -> bool {
     object.is("networking.k8s.io", "NetworkPolicy") || object.is("batch", "Job")
 }
 
-/// Whether all that was asked for is there. The API server adds to it what was left out.
+/// Whether `object` contains everything in `expected`. The API server adds defaults for omitted
+/// fields.
 fn covers(object: &Value, asked: &Value) -> bool {
     match (object, asked) {
         (Value::Object(object), Value::Object(asked)) => asked.iter().all(|(name, asked)| {
@@ -113,16 +123,17 @@ fn covers(object: &Value, asked: &Value) -> bool {
     }
 }
 
-/// Whether the same is limited. How much it is the API server writes in its own way, such as `1` for `1000m`, and nothing
-/// was judged by that.
+/// Whether the same resources are limited. Quantities are ignored: the API server normalizes them,
+/// such as `1000m` to `1`, and no verdict depends on them.
 fn limits(object: &Value, asked: &Value) -> bool {
     let asked = asked.as_object().into_iter();
     let mut names = asked.flat_map(serde_json::Map::keys);
     names.all(|name| object.get(name).is_some())
 }
 
-/// What is made and says that it is of a run. Nothing comes of a dry run, and what a controller makes of an object
-/// was judged with that: Litmus gives the Job of an engine all labels of the engine, and none of its annotations.
+/// Returns the object being created if it claims to belong to a run. Excludes dry runs, which have
+/// no effect, and objects that a controller derives from one that was judged: Litmus copies all
+/// labels of a ChaosEngine to its Job, but no annotations.
 fn claimed(request: &Request) -> Option<&Object> {
     let creates = request.operation == Operation::Create && request.subresource.is_empty();
     let object = request
@@ -139,26 +150,26 @@ fn said(object: &Object, run: &Stored) -> Said {
     let status = &run.status;
     let refused = |why: &str| Said::Refused(format!("{} {why}", run.object.reference()));
     let Some(made) = &status.chaos_object else {
-        return refused("makes no chaos object");
+        return refused("has no chaos object");
     };
     if object.label(RUN_UID) != Some(run.uid()) {
-        return refused("is another run than the one of its label");
+        return refused("does not have the UID in the object's label");
     }
     if status.phase != PhaseWord::Injecting {
         return Said::Refused(format!(
-            "{} is {:?}, and not Injecting",
+            "{} is in phase {:?}, expected Injecting",
             run.object.reference(),
             status.phase
         ));
     }
     if status.fence.is_none() || object.annotation(FENCE) != status.fence.as_deref() {
-        return refused("has another fence");
+        return refused("has a different fence token");
     }
     if made.uid.is_some() {
-        return refused("has made its chaos object already");
+        return refused("has already created its chaos object");
     }
     if reference(made) != *object.reference() {
-        return refused("makes another object");
+        return refused("creates a different chaos object");
     }
     if !is_of_native(object) {
         return Said::Fits;
@@ -167,7 +178,7 @@ fn said(object: &Object, run: &Stored) -> Said {
     if is.zip(asked).is_some_and(|(is, asked)| covers(is, asked)) {
         Said::Judged
     } else {
-        refused("makes it with another spec")
+        refused("creates this object with a different spec")
     }
 }
 
@@ -234,7 +245,7 @@ mod tests {
         let made = of_job.status.chaos_object.as_mut().unwrap();
         (made.api_version, made.kind) = ("batch/v1".to_owned(), "Job".to_owned());
         made.object = job.clone();
-        // The API server fills in what was left out.
+        // The API server adds defaults for omitted fields.
         job["spec"]["suspend"] = json!(false);
         job["spec"]["limits"] = json!({"cpu": "1"});
         assert_eq!(said(&object(job.clone()), &of_job), Said::Judged);

@@ -1,5 +1,5 @@
-//! What policies would say to the runs of an experiment: victims are named as a run names them, whoever is chosen,
-//! and the same judge is asked.
+//! Previews the policy verdicts on future runs of an experiment. Each candidate is pinned as a run
+//! would pin it, and the result goes through the same `judge`.
 
 use std::collections::BTreeSet;
 
@@ -18,19 +18,20 @@ use crate::run::spec::native::NativeSpec;
 use crate::run::spec::sanctioned::TargetsWord;
 use crate::run::{native, pin};
 
-/// When it runs is said by its schedules, and not by when somebody looks.
+/// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
+/// determine when it runs, not the time of the preview.
 const TIMED: [Reason; 3] = [
     Reason::Blackout,
     Reason::IntervalTooShort,
     Reason::OutsideWindow,
 ];
 
-/// What policies would say.
+/// Policy verdicts on the possible runs of an experiment.
 #[derive(Debug, Default)]
 pub struct Foreseen {
-    /// Everything that some run would not keep, but for what time alone changes.
+    /// Violations of any possible run, except those that depend only on the time.
     pub violations: Vec<Violation>,
-    /// The policies that would have a say, by name.
+    /// Names of the policies that would apply.
     pub asked: BTreeSet<String>,
 }
 
@@ -46,7 +47,7 @@ impl Foreseen {
     }
 }
 
-/// Who judges the runs of an experiment, and by what.
+/// Inputs for judging the runs of an experiment.
 #[derive(Clone, Copy)]
 struct Court<'a> {
     sanctioned: &'a Sanctioned,
@@ -56,10 +57,10 @@ struct Court<'a> {
     now: Timestamp,
 }
 
-/// What policies would say to the runs of an experiment, which this account makes.
+/// Previews the policy verdicts on the runs of an experiment, as created by `user`.
 ///
 /// # Errors
-/// When there is nobody whom it could hit, or it cannot be told; a phrase.
+/// Returns a message if the experiment has no eligible target, or its targets cannot be determined.
 pub fn foreseen(
     (sanctioned, account): (&Sanctioned, &str),
     (inventory, policies): (&Inventory, &PolicySet),
@@ -76,7 +77,9 @@ pub fn foreseen(
     let group = inventory.group(group);
     let (mut candidates, count) = court.candidates(group)?;
     if candidates.is_empty() || count == 0 {
-        return Err(format!("it fits no member of {group} that may be hit"));
+        return Err(format!(
+            "the experiment matches no eligible member of {group}"
+        ));
     }
     let mut foreseen = Foreseen::default();
     for _ in 0..candidates.len() {
@@ -96,7 +99,7 @@ pub fn foreseen(
 }
 
 impl Court<'_> {
-    /// Who may be hit, and how many of them are.
+    /// Returns the eligible pods, and how many of them a run targets.
     fn candidates(self, group: &Group) -> Result<(Vec<PodId>, usize), String> {
         let inventory = self.inventory;
         let database = group.database.as_deref();
@@ -125,10 +128,11 @@ impl Court<'_> {
 
     fn template(&self) -> Result<&Object, String> {
         let template = self.sanctioned.template.as_ref();
-        template.ok_or_else(|| "it has no chaos object".to_owned())
+        template.ok_or_else(|| "the experiment has no chaos object".to_owned())
     }
 
-    /// What is said to a run with these victims, and by which policies.
+    /// Judges a run with these targets. Returns the violations and the names of the policies that
+    /// apply.
     fn judged(self, victims: &[Victim<'_>]) -> Result<(Vec<Violation>, BTreeSet<String>), String> {
         if let Some(spec) = &self.sanctioned.spec.native {
             return self.judged_native(spec, victims);
@@ -149,7 +153,7 @@ impl Court<'_> {
         Ok((verdict.violations, asked))
     }
 
-    /// The same of what is done without a tool.
+    /// Like `judge_run`, for a native fault.
     fn judged_native(
         self,
         spec: &NativeSpec,

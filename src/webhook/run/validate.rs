@@ -1,4 +1,4 @@
-//! Whether a SanctionedExperiment that somebody writes can be used as it is written.
+//! Validates SanctionedExperiments at admission.
 
 use std::time::Duration;
 
@@ -16,21 +16,24 @@ use crate::request::{Operation, Request};
 use crate::run::sanctioned::{KIND, Sanctioned};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 
-/// How long a database is waited for that may have been applied a moment before. The API server waits for longer.
+/// Time to wait for a target database that may have been applied just before. It is shorter than
+/// the webhook timeout.
 const PATIENCE: Duration = Duration::from_secs(2);
 const LOOK: Duration = Duration::from_millis(100);
-/// Why one passes that is on its way out.
-const LEAVING: &str = "it is being deleted";
+/// Reason for passing an experiment that is being deleted.
+const LEAVING: &str = "the object is being deleted";
 
-/// The verdict on a SanctionedExperiment; `None` where a request writes none. What templates refer to may be
-/// applied after it, so that what is missing there is found when a run begins.
+/// Returns the verdict on a SanctionedExperiment, or `None` if the request writes none. Objects
+/// that its templates refer to may be applied later, so missing ones are only detected when a run
+/// starts.
 pub async fn verdict(request: &Request, (outlook, now): (&dyn Outlook, &Clock)) -> Option<Verdict> {
     let written = written(request)?;
-    // Few reviews are of one, and none of the others is to carry around the room that this takes.
+    // Boxed, so that this rare case does not enlarge the future of every review.
     Some(Box::pin(compiled(request, written, (outlook, now))).await)
 }
 
-/// The same, whatever is in the cluster: what it is aimed at may be applied beside it.
+/// Validates a SanctionedExperiment without cluster state, since its target may be applied along
+/// with it.
 #[must_use]
 pub fn in_itself(request: &Request) -> Option<Verdict> {
     let written = written(request)?;
@@ -41,7 +44,7 @@ pub fn in_itself(request: &Request) -> Option<Verdict> {
     Some(held(request, written, wrong.unwrap_or_default()))
 }
 
-/// The SanctionedExperiment that a request writes.
+/// Returns the SanctionedExperiment that a request creates or updates.
 fn written(request: &Request) -> Option<&Object> {
     let writes = match request.operation {
         Operation::Create | Operation::Update => request.subresource.is_empty(),
@@ -51,7 +54,7 @@ fn written(request: &Request) -> Option<&Object> {
     written.filter(|it| it.is(GROUP, KIND))
 }
 
-/// The verdict on one of which this is wrong.
+/// Returns the verdict for these validation errors.
 fn held(request: &Request, written: &Object, wrong: Vec<Unreadable>) -> Verdict {
     let errors = wrong.into_iter().map(|problem| PolicyError {
         object: written.reference().clone(),
@@ -79,15 +82,15 @@ async fn compiled(
     held(request, written, wrong)
 }
 
-/// Whether it is aimed at another database than before. One that is gone keeps nobody from suspending what was
-/// aimed at it.
+/// Whether the request sets or changes the target database. An experiment whose database is gone
+/// can still be suspended.
 fn is_aimed_anew(request: &Request, written: &Object) -> bool {
     let aim = |it: &Object| it.value().pointer("/spec/database").cloned();
     let before = request.old_object.as_ref().map(aim);
     before != Some(aim(written))
 }
 
-/// The database that it is aimed at, where there is none of that name.
+/// Waits for the target database, and returns an error if it does not appear.
 async fn missing(
     sanctioned: &Sanctioned,
     (outlook, now): (&dyn Outlook, &Clock),
@@ -109,12 +112,12 @@ fn unknown(
     place: &str,
     inventory: &Inventory,
 ) -> Option<Unreadable> {
-    // Who cannot see the cluster cannot tell that something is not in it; a run would not begin then.
+    // Without cluster state, a missing database cannot be detected. No run would start then either.
     if spec.database.is_none() || inventory.unavailable().is_some() {
         return None;
     }
     let why = run_target::find(spec, place, inventory).err()?;
-    let accepted = "a database that is in the cluster";
+    let accepted = "an existing database";
     Some(Unreadable::new("spec.database", why, accepted))
 }
 
@@ -132,7 +135,7 @@ mod tests {
     use crate::policy::PolicySet;
     use crate::request::User;
 
-    /// A cluster with one database.
+    /// Returns a cluster with one database.
     fn view() -> View {
         let database = json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
             "metadata": {"name": "main", "namespace": "db"}, "spec": {"pxc": {"size": 3}}});
@@ -176,7 +179,7 @@ mod tests {
         let mut request = written(KIND, &spec("other"));
         let denied = judged(&request).await.unwrap();
         assert_eq!(denied.violations[0].field, "spec.database");
-        // What was aimed at it before it was gone can still be changed.
+        // An existing experiment can still be updated after its database is gone.
         request.operation = Operation::Update;
         request.old_object.clone_from(&request.object);
         let kept = judged(&request).await.unwrap();
