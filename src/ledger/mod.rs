@@ -1,5 +1,5 @@
 //! The ledger of reservations. Pods that an admitted experiment may still hit are not available to
-//! another.
+//! another experiment.
 
 pub mod spec;
 

@@ -1,7 +1,8 @@
-//! The pages of the ledger: who holds how much of one database or workload.
+//! Ledgers and their reservations. Each ledger covers one database, workload or
+//! PodDisruptionBudget.
 //!
-//! A reservation keeps the chaos object itself, and what it may do is read from it as from any other
-//! live object, so that there is no second way to compute a worst case.
+//! A reservation stores the chaos object itself, which is then read like any other live object.
+//! That way the worst case is computed by a single code path.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -16,45 +17,46 @@ use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::request::Request;
 
-/// Longest name of an object in Kubernetes.
+/// Maximum length of a Kubernetes object name.
 const LONGEST_NAME: usize = 253;
 
-/// The kind of a budget.
 const BUDGET: &str = "PodDisruptionBudget";
 
-/// How many pods a reservation names.
+/// Maximum number of pods listed in a reservation.
 const PODS_NAMED: usize = 20;
 
 pub use super::spec::StateWord as State;
 
-/// What one experiment is promised.
+/// The reservation held by one admitted experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Reservation {
     /// The chaos object as it was admitted, without its status.
     pub object: Object,
-    /// Its uid, empty where it is not known.
+    /// UID of the chaos object; empty if unknown.
     pub uid: String,
-    /// Where it is in its life.
+    /// Lifecycle state of the reservation.
     pub state: State,
-    /// When it was admitted, by the clock of whoever admitted it.
+    /// Time of admission, by the clock of the replica that admitted the object.
     pub since: String,
-    /// Pods that it may hit at worst.
+    /// Pods that the experiment may hit in the worst case.
     pub pods: Vec<String>,
 }
 
-/// What is promised of one database or workload.
+/// The reservations on one database, workload or PodDisruptionBudget.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Ledger {
-    /// Which, as people call it.
+    /// Display name of the resource that the ledger covers, such as `StatefulSet payments/ledger`.
     pub of: String,
-    /// How many of its pods were healthy before anything was promised; `None` where that was not written down.
+    /// Number of healthy pods before the first reservation; `None` if it was not recorded.
     pub healthy: Option<u32>,
     /// The reservations, oldest first.
     pub reservations: Vec<Reservation>,
 }
 
-/// The name of the ledger of a resource: its kind, namespace and name. Two whose names are cut to the same share one,
-/// which is harmless: what is in it is judged against whatever it reaches.
+/// Builds a ledger's object name from the kind, namespace and name of a resource.
+///
+/// Two resources whose names truncate to the same string share a ledger. That is harmless, because
+/// each reservation is judged against whatever it actually reaches.
 fn ledger_name(of: [&str; 3]) -> String {
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '.';
     let name: String = of
@@ -67,8 +69,8 @@ fn ledger_name(of: [&str; 3]) -> String {
     name.trim_end_matches(['.', '-']).to_owned()
 }
 
-/// The ledgers in which a verdict has to be entered, by name and in order, and what each is of: those about all that it
-/// may hit.
+/// Returns the ledgers in which a verdict must be reserved: those of everything it may hit. Each is
+/// a pair of object name and display name, sorted by object name.
 #[must_use]
 pub fn ledgers_of(
     verdict: &Verdict,
@@ -81,8 +83,9 @@ pub fn ledgers_of(
     ledgers_about(&hit, inventory, policies)
 }
 
-/// The ledgers that are about these databases and workloads: their own, and those of the budgets that they share with
-/// others, of which less is left for them when these are hit. Where no policy protects what a ledger is about, there is none.
+/// Returns the ledgers that cover these databases and workloads: their own, and those of the
+/// PodDisruptionBudgets they share with others, since hitting them leaves less of the budget for
+/// the others. Resources that no policy protects have no ledger.
 #[must_use]
 pub fn ledgers_about(
     hit: &BTreeSet<GroupId>,
@@ -115,13 +118,15 @@ pub fn ledgers_about(
     ledgers
 }
 
-/// The ledger of a resource: its name, and what people call what it is of. The units of a database have one together.
+/// Returns the object name and display name of a resource's ledger. All units of a database share
+/// one ledger.
 fn ledger(of: [&str; 3]) -> (String, String) {
     let [kind, namespace, name] = of;
     (ledger_name(of), format!("{kind} {namespace}/{name}"))
 }
 
-/// How many pods are healthy of what a ledger is of, and how many there should be; none where it is there no more.
+/// Returns the healthy and the desired pod count of the resource that a ledger covers, or `None` if
+/// the resource no longer exists.
 #[must_use]
 pub fn healthy_of(of: &str, inventory: &Inventory) -> Option<(u32, u32)> {
     let (kind, place) = of.split_once(' ')?;
@@ -145,8 +150,8 @@ pub fn healthy_of(of: &str, inventory: &Inventory) -> Option<(u32, u32)> {
     counts.reduce(|one, other| (one.0 + other.0, one.1 + other.1))
 }
 
-/// What the object of an admitted request has to be promised; `None` where it would not be live in the
-/// cluster by itself, such as a schedule, whose runs are objects of their own.
+/// Builds the reservation for the object of an admitted request. Returns `None` if the object would
+/// not be live by itself, such as a schedule, whose runs are separate objects.
 #[must_use]
 pub fn reservation(
     request: &Request,
@@ -174,15 +179,16 @@ pub fn reservation(
 }
 
 impl Ledger {
-    /// The ledger as it is kept.
+    /// Parses a stored ledger.
     ///
     /// # Errors
-    /// When an object in it is none; a phrase says so. What it was promised is not known then.
+    /// Returns a message if a stored chaos object is not a valid object. What it reserved is then
+    /// unknown.
     pub fn read(spec: BlastLedgerSpec) -> Result<Self, String> {
         let reservation = |it: ReservationSpec| {
             let object = Object::new(it.object).map_err(|problem| {
                 format!(
-                    "the reservation of {} {}: {problem}",
+                    "invalid reservation of {} {}: {problem}",
                     it.holder.kind, it.holder.name
                 )
             })?;
@@ -202,7 +208,7 @@ impl Ledger {
         })
     }
 
-    /// How it is kept.
+    /// Converts the ledger to its stored form.
     #[must_use]
     pub fn write(&self) -> BlastLedgerSpec {
         let reservation = |it: &Reservation| ReservationSpec {
@@ -219,21 +225,22 @@ impl Ledger {
         }
     }
 
-    /// Enters a reservation. The same one, entered for a request that was never answered or never
-    /// carried out, makes way for it: nobody is denied by his own ghost.
+    /// Adds a reservation, replacing any that it supersedes. Otherwise a retry would be denied
+    /// because of its own earlier attempt, whose response was lost or whose object was never
+    /// persisted.
     pub fn enter(&mut self, new: Reservation) {
         self.reservations.retain(|it| !it.is_ghost_of(&new));
         self.reservations.push(new);
     }
 
-    /// Takes back what was entered for a request that is denied after all, and nothing else: another
-    /// request for the same object may have been carried out.
+    /// Removes the reservation of a request that was denied after all. Only an exact match is
+    /// removed, because another request for the same object may have succeeded.
     pub fn withdraw(&mut self, new: &Reservation) {
         self.reservations.retain(|it| it != new);
     }
 
-    /// What the ledger holds against `new`: everything but its own ghosts, and what the inventory knows
-    /// to be live anyway.
+    /// Returns the reservations that count against `new`: all except those it supersedes and those
+    /// the inventory already counts as live.
     pub fn others<'l>(
         &'l self,
         new: &'l Reservation,
@@ -245,15 +252,15 @@ impl Ledger {
 }
 
 impl Reservation {
-    /// The chaos object.
+    /// Returns the chaos object that holds the reservation.
     #[must_use]
     pub fn holder(&self) -> &ObjectRef {
         self.object.reference()
     }
 
-    /// Whether this was entered for the same request as `other`, or for an earlier try of it: the same
-    /// object with the same content, that nobody has seen in the cluster. Another content under the same
-    /// name is another experiment, of which either may be the one that exists.
+    /// Whether this reservation comes from the same request as `other`, or from an earlier attempt
+    /// of it: the same object with the same spec, not yet observed in the cluster. A different spec
+    /// under the same name is a different experiment, and either one may be the one that exists.
     fn is_ghost_of(&self, other: &Self) -> bool {
         let known = !self.uid.is_empty() && self.uid == other.uid;
         let content = |it: &Self| it.object.value().get("spec").cloned();
@@ -261,25 +268,26 @@ impl Reservation {
             && (known || self.state == State::Tentative && content(self) == content(other))
     }
 
-    /// Whether nobody has seen the object yet as it was admitted. One that goes on, was changed or was made anew has
-    /// the name of one that is known.
+    /// Whether the object has not yet been observed in the form that was admitted. The name alone
+    /// is not enough: an object that is resumed, updated or recreated has the name of one that is
+    /// already cached.
     pub(crate) fn is_awaited_in(&self, inventory: &Inventory) -> bool {
         let seen = inventory.has_seen(self.holder()) && !inventory.is_behind(&self.object);
         self.state == State::Tentative && !seen
     }
 
-    /// Whether the inventory counts it as live already.
+    /// Whether the inventory already counts the object as live.
     fn is_live_in(&self, inventory: &Inventory) -> bool {
         inventory.is_live(self.holder()) && !self.is_awaited_in(inventory)
     }
 
-    /// Whether the two are of one object, entered in two ledgers.
+    /// Whether both reservations are for the same object, as recorded in two ledgers.
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
         self.uid == other.uid && self.object == other.object
     }
 
-    /// What it does, as far as that can be read.
+    /// Reads the experiments of the reserved object, as far as it is readable.
     #[must_use]
     pub fn live(&self, inventory: &Inventory) -> Live {
         live(std::slice::from_ref(&self.object), inventory)
@@ -289,20 +297,20 @@ impl Reservation {
 impl fmt::Display for Reservation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let state = match self.state {
-            State::Tentative => "was admitted",
-            State::Confirmed => "is in the cluster",
-            State::Releasing => "is over, and its victims are not all back,",
+            State::Tentative => "it was admitted and has not been observed yet",
+            State::Confirmed => "it exists in the cluster",
+            State::Releasing => "it has ended, but not all of its victims have recovered",
         };
         write!(
             f,
-            "{} {state} since {} and counts as live",
+            "{} (admitted at {}) counts as live: {state}",
             self.holder(),
             self.since
         )
     }
 }
 
-/// The inventory with what `reservations` hold live in it.
+/// Returns a copy of the inventory in which the reserved experiments count as live.
 #[must_use]
 pub fn promised<'r>(
     inventory: &Inventory,
@@ -329,7 +337,7 @@ fn holder(object: &Object, uid: &str) -> HolderSpec {
     }
 }
 
-/// What of an object's metadata a reader may look at. Its version is that which a change takes the place of.
+/// Metadata fields that a reader may use. `resourceVersion` is the version that an update replaces.
 const METADATA: &[&str] = &[
     "name",
     "namespace",
@@ -341,8 +349,8 @@ const METADATA: &[&str] = &[
     "ownerReferences",
 ];
 
-/// The object as its author wrote it, under the name that it was given: a status would say what became
-/// of an earlier one.
+/// Returns the object as its author wrote it, under its assigned name. The status is dropped
+/// because it would describe an earlier object.
 fn as_written(object: &Object, name: &str) -> Option<Object> {
     let mut value = object.value().clone();
     let fields = value.as_object_mut()?;
@@ -360,7 +368,7 @@ mod tests {
 
     use super::*;
 
-    /// The reservation of an experiment that is in the cluster, with this uid and mode.
+    /// Returns a confirmed reservation with the given UID and mode.
     fn kill(uid: &str, mode: &str) -> Reservation {
         let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "kill", "namespace": "db"}, "spec": {"mode": mode}});
@@ -375,19 +383,19 @@ mod tests {
 
     #[test]
     fn a_reservation_says_whose_it_is_and_since_when() {
-        let told = "PodChaos db/kill is in the cluster since ten and counts as live";
+        let told = "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
         assert_eq!(kill("", "one").to_string(), told);
         let over = Reservation {
             state: State::Releasing,
             ..kill("", "one")
         };
-        let told = "is over, and its victims are not all back, since ten and counts as live";
+        let told = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
         assert_eq!(over.to_string(), format!("PodChaos db/kill {told}"));
     }
 
     #[test]
     fn a_change_takes_the_place_of_what_is_known_to_be_the_same_object() {
-        // Without a uid nobody knows that.
+        // Without a UID the two cannot be identified as the same object.
         for (before, after, expected) in [("a", "a", true), ("a", "b", false), ("", "", false)] {
             let is_ghost = kill(before, "one").is_ghost_of(&kill(after, "all"));
             assert_eq!(is_ghost, expected, "{before:?} {after:?}");

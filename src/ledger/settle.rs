@@ -1,8 +1,7 @@
-//! What becomes of reservations: they are confirmed, expire or are released, by what is seen in the
-//! cluster.
+//! Confirms, expires and releases reservations according to the observed cluster state.
 //!
-//! Nothing here reads a wall clock. Replicas whose clocks differ would drop what the other has just
-//! entered; how long a reservation has been waiting is measured by whoever watches it.
+//! This module never reads a wall clock: with clock skew, one replica would drop what another has
+//! just added. Each replica measures for itself how long it has seen a reservation waiting.
 
 use std::time::Duration;
 
@@ -10,12 +9,12 @@ use super::reservation::{Ledger, Reservation, State, healthy_of};
 use crate::blast;
 use crate::inventory::Inventory;
 
-/// How long the object of a reservation may take to appear. Longer than a webhook may take (30 s) and an
-/// API request (60 s).
+/// Time allowed for the object of a reservation to appear. Longer than the maximum webhook timeout
+/// (30 s) plus the API request timeout (60 s).
 pub const PATIENCE: Duration = Duration::from_secs(95);
 
-/// The ledger as it should be, for what is in the cluster now. `waited` says how long this process has
-/// seen a reservation there.
+/// Returns the ledger updated for the current cluster state. `waited` returns how long this process
+/// has seen a reservation in the ledger.
 #[must_use]
 pub fn settle(
     ledger: &Ledger,
@@ -40,8 +39,9 @@ pub fn settle(
     }
 }
 
-/// What a reservation becomes; `None` when it is no longer needed. Time alone never ends one whose
-/// object has been seen: the fault may still be there.
+/// Returns the next state of a reservation, or `None` if it is no longer needed. Once the object
+/// has been observed, the reservation never simply times out, because the fault may still be in
+/// effect.
 fn next(
     reservation: &Reservation,
     ledger: &Ledger,
@@ -51,7 +51,8 @@ fn next(
     if reservation.is_awaited_in(inventory) && waited < PATIENCE {
         return Some(State::Tentative);
     }
-    // A change that never came leaves what it was to change, for which nothing else is reserved any more.
+    // If an update was never persisted, the old object is still live, and no other reservation
+    // covers it any more.
     if inventory.is_live(reservation.holder()) {
         return Some(State::Confirmed);
     }
@@ -62,8 +63,12 @@ fn next(
     (!victims_are_back(reservation, ledger, inventory)).then_some(State::Releasing)
 }
 
-/// Whether as many pods of what the ledger is of are healthy as before: what was away already may never come back. Of
-/// whatever else it could hit other ledgers tell. Where that was not written down, all that it could hit has to be whole.
+/// Whether the ledger's resource has as many healthy pods as before. Pods that were already down
+/// are not awaited, since they may never return. Other resources that the experiment could hit have
+/// their own ledgers.
+///
+/// If the earlier count was not recorded, everything the experiment could hit must be fully
+/// healthy.
 fn victims_are_back(reservation: &Reservation, ledger: &Ledger, inventory: &Inventory) -> bool {
     if let Some(before) = ledger.healthy {
         let now = healthy_of(&ledger.of, inventory);

@@ -1,13 +1,13 @@
-//! BlastLedger as it is kept in the cluster.
+//! The BlastLedger custom resource.
 
 use kube::CustomResource;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// What experiments are promised of one database or workload. Written by firebreak alone, with a
-/// compare-and-swap, so that two experiments that are admitted at once cannot breach together what each
-/// of them keeps.
+/// Reservations that experiments hold on one database or workload. Only firebreak writes it, using
+/// compare-and-swap, so that two experiments admitted concurrently cannot together exceed a limit
+/// that each satisfies alone.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -17,7 +17,7 @@ use serde_json::Value;
     namespaced,
     category = "firebreak",
     derive = "PartialEq",
-    doc = "What experiments are promised of one database or workload. Written by firebreak alone.",
+    doc = "Reservations that experiments hold on one database or workload. Written only by firebreak.",
     printcolumn = r#"{"name": "Of", "type": "string", "jsonPath": ".spec.of"}"#,
     printcolumn = r#"{"name": "Holders", "type": "string", "jsonPath": ".spec.reservations[*].holder.name"}"#,
     printcolumn = r#"{"name": "States", "type": "string", "jsonPath": ".spec.reservations[*].state"}"#,
@@ -25,68 +25,70 @@ use serde_json::Value;
 )]
 #[serde(rename_all = "camelCase")]
 pub struct BlastLedgerSpec {
-    /// The database or workload, such as `StatefulSet payments/ledger`.
+    /// The database or workload that this ledger covers, such as `StatefulSet payments/ledger`.
     pub of: String,
-    /// How many of its pods were healthy before anything was promised of it. What is over is let go when as many are
-    /// again.
+    /// Number of healthy pods before the first reservation. The reservation of a finished
+    /// experiment is released once this many are healthy again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub healthy: Option<u32>,
-    /// Who holds how much of it, oldest first.
+    /// Current reservations, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reservations: Vec<ReservationSpec>,
 }
 
-/// What one experiment is promised.
+/// The reservation held by one admitted experiment.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReservationSpec {
-    /// The chaos object.
+    /// The chaos object that holds the reservation.
     pub holder: HolderSpec,
-    /// Whether the object has been seen in the cluster.
+    /// `Tentative`: admitted but not yet observed in the cluster. `Confirmed`: observed.
+    /// `Releasing`: finished or deleted, but its victims have not all recovered.
     pub state: StateWord,
-    /// When it was admitted, by the clock of whoever admitted it, RFC 3339. For people: nothing expires by it.
+    /// Time of admission (RFC 3339), by the clock of the replica that admitted the object.
+    /// Informational: expiry does not depend on it.
     pub since: String,
-    /// Pods that it may hit at worst, `namespace/name`, for people.
+    /// Pods that the experiment may hit in the worst case, as `namespace/name`. Informational.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pods: Vec<String>,
-    /// The chaos object as it was admitted, without its status. What it may do is read from it.
+    /// The chaos object as it was admitted, without its status. The worst case is computed from it.
     #[schemars(schema_with = "anything")]
     pub object: Value,
 }
 
-/// A chaos object, named.
+/// Reference to a chaos object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct HolderSpec {
-    /// API version with the group.
+    /// API version, including the group.
     pub api_version: String,
-    /// Kind.
+    /// Kind of the object.
     pub kind: String,
-    /// Namespace, empty where the kind has none.
+    /// Namespace of the object; empty for cluster-scoped kinds.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub namespace: String,
-    /// Name.
+    /// Name of the object.
     pub name: String,
-    /// Its uid, where the API server told it.
+    /// UID of the object, if the API server provided one.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub uid: String,
 }
 
-/// Where a reservation is in its life.
+/// Lifecycle state of a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum StateWord {
-    /// The object was admitted; whether it exists is not known yet.
+    /// The object was admitted but has not been observed yet.
     Tentative,
-    /// The object was seen.
+    /// The object was observed in the cluster.
     Confirmed,
-    /// The object is over or gone, and its victims are not all back yet.
+    /// The object has finished or was deleted, but its victims have not all recovered.
     Releasing,
 }
 
 fn anything(_: &mut SchemaGenerator) -> Schema {
     json_schema!({
         "type": "object",
-        "description": "The chaos object as it was admitted, without its status. What it may do is read from it.",
+        "description": "The chaos object as it was admitted, without its status. The worst case is computed from it.",
         "x-kubernetes-preserve-unknown-fields": true,
     })
 }

@@ -1,45 +1,46 @@
-//! What a run asks the shell to do. Each may be done again without another effect.
+//! Side effects that the state machine of a run requests from the controller. All are idempotent.
 
 use super::spec::status::{ChaosObject, UndoStatus};
 
-/// Something to be done once the status that asks for it is stored.
+/// An action to execute after the status that requests it has been stored.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Effect {
-    /// The finalizer of the run is put on, so that it is not gone before it is closed.
+    /// Add the finalizer, so that the run cannot be deleted before it is closed.
     Hold,
-    /// The finalizer of the run is taken off.
+    /// Remove the finalizer.
     LetGo,
-    /// A backup of this name is made, unless it is there.
+    /// Create a backup with this name, unless it exists.
     BackUp(String),
-    /// What the run is pinned to is promised to it, unless it is already.
+    /// Reserve the pinned pods in the ledgers, unless they are already reserved.
     Reserve,
-    /// What was promised is given back.
+    /// Release the run's reservations.
     Release,
-    /// The chaos object is made, unless one of that name is there.
+    /// Create the chaos object, unless one with that name exists.
     Create(Box<ChaosObject>),
-    /// What the run does without a chaos object is done as it says: its targets are removed, as the instances that they
-    /// were, its workload is scaled, or their nodes are cordoned.
+    /// Apply a native fault that has no chaos object: remove the pinned pods (by UID), scale the
+    /// workload, or cordon the pods' nodes.
     Apply,
-    /// The chaos object is told to stop.
+    /// Ask the chaos tool to stop the chaos object.
     Stop(Box<ChaosObject>),
-    /// The chaos object is deleted, if it is the one with its uid.
+    /// Delete the chaos object, with a UID precondition.
     Delete(Box<ChaosObject>),
-    /// The chaos object is let go although its tool does not: its victims are gone, and the fault with them.
+    /// Force removal of a chaos object whose tool does not remove its finalizer. Used when the
+    /// victims are gone, and the fault with them.
     Force(Box<ChaosObject>),
-    /// Something is put back.
+    /// Revert one recorded change.
     PutBack(UndoStatus),
-    /// What bears the label of the run is removed.
+    /// Delete leftover objects that carry the run's label.
     Sweep,
-    /// Every experiment on the database is stopped until somebody has looked.
+    /// Stop all experiments on the database until a person has investigated.
     Halt {
-        /// Why.
+        /// Human-readable reason for the stop.
         reason: String,
     },
-    /// People are told, once for each reason.
+    /// Emit an Event, once per reason.
     Tell {
-        /// For machines.
+        /// Machine-readable reason.
         reason: String,
-        /// For people.
+        /// Human-readable message.
         message: String,
     },
 }

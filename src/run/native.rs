@@ -1,4 +1,5 @@
-//! What firebreak does itself, as an experiment like any other: the same judge says what it may.
+//! Converts native faults, which firebreak injects itself, into an [`Experiment`], so that they are
+//! judged like any other.
 
 use super::pin::Victim;
 use super::spec::native::NativeSpec;
@@ -9,7 +10,7 @@ use crate::fault::{
 use crate::object::ObjectRef;
 use crate::policy::spec::values::{Count, Span};
 
-/// How many pods it is aimed at, of so many.
+/// Returns the number of pods that the fault targets, out of `candidates`.
 #[must_use]
 pub fn wanted(native: &NativeSpec, candidates: usize) -> usize {
     let size = u32::try_from(candidates).unwrap_or(u32::MAX);
@@ -25,7 +26,8 @@ pub fn wanted(native: &NativeSpec, candidates: usize) -> usize {
     usize::try_from(most).unwrap_or(usize::MAX)
 }
 
-/// The experiment that it is, aimed at these; at nobody who is known while there are none.
+/// Builds the experiment for a native fault aimed at `victims`. If `victims` is empty, the target
+/// is unknown.
 #[must_use]
 pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>]) -> Experiment {
     let mut faults = Vec::new();
@@ -50,7 +52,7 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         ));
     }
     if let Some(stress) = &native.stress {
-        // As a Job of that kind which somebody else makes: everything on the nodes feels it.
+        // Treated like a stress Job created by anyone else: it affects everything on the nodes.
         let kind = (Action::NodeStress, Effect::Degraded);
         let aim = nodes(victims, "stress");
         let mut fault = fault("stress", kind, Some(stress.duration), aim);
@@ -100,7 +102,7 @@ fn fault(name: &str, (action, effect): (Action, Effect), lasts: Option<Span>, ai
 
 fn pods(victims: &[Victim<'_>]) -> Aim {
     if victims.is_empty() {
-        return Aim::Unknown("members that are chosen when it runs".to_owned());
+        return Aim::Unknown("members that are selected at run time".to_owned());
     }
     let query = |victim: &Victim<'_>| PodQuery {
         namespaces: Namespaces::Named(vec![victim.namespace.to_owned()]),
@@ -122,7 +124,7 @@ fn pods(victims: &[Victim<'_>]) -> Aim {
 
 fn nodes(victims: &[Victim<'_>], name: &str) -> Aim {
     if victims.is_empty() {
-        return Aim::Unknown("the nodes of members that are chosen when it runs".to_owned());
+        return Aim::Unknown("the nodes of members that are selected at run time".to_owned());
     }
     let names = victims.iter().map(|it| it.node.to_owned()).collect();
     Aim::Nodes(NodeTarget {

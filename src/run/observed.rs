@@ -1,4 +1,4 @@
-//! What the shell has seen of the world, for one run, at one instant.
+//! The cluster state that the controller observed for one run at one point in time.
 
 use std::time::Duration;
 
@@ -6,58 +6,60 @@ use jiff::Timestamp;
 
 use super::spec::status::ResultWord;
 
-/// All that a run depends on beside itself. What could not be seen says so.
+/// All external state that a run depends on. Anything that could not be observed is marked as such.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Observed {
-    /// Why it must not run, by an EmergencyStop in whose scope it is; a phrase.
+    /// Message of an EmergencyStop whose scope includes the run.
     pub stopped: Option<String>,
-    /// The window of a policy that is closed, or closes before the run is over.
+    /// A policy window that is closed, or that closes before the run would end.
     pub closed: Option<Closed>,
-    /// Why the policies deny what is in effect, now that they are others than those that permitted it; a sentence.
+    /// Denial message, if the policies have changed since they allowed the run and now deny its
+    /// active fault.
     pub forbidden: Option<String>,
-    /// The database or workload.
+    /// The targeted database or workload.
     pub subject: Sight<Subject>,
-    /// What else was looked at.
+    /// Checks of things other than the subject.
     pub checks: Vec<Check>,
-    /// What the probes have answered since they were last asked.
+    /// Probe results since the previous observation.
     pub probes: Vec<Answers>,
-    /// The newest backup, and the one that the run asked for.
+    /// State of the latest backup, or of the one that the run requested.
     pub backup: Backup,
-    /// What is promised to the run.
+    /// State of the run's reservations.
     pub promise: Promise,
-    /// Its chaos object.
+    /// The run's chaos object; `Seen(None)` if it does not exist.
     pub object: Sight<Option<Sighting>>,
-    /// Which of what it has to put back is as before, in the order of its status. Of ranks that is so at the end alone: who
-    /// ranks first is gone with that.
+    /// Whether each entry of `status.undo` is in its original state, in the same order. A `Rank`
+    /// entry counts as reverted only once the fault is being ended, because the pod that ranks
+    /// first is removed by the fault itself.
     pub put_back: Vec<Sight<bool>>,
-    /// Whether it left anything behind elsewhere: objects that bear its label.
+    /// Whether any other objects with the run's label remain.
     pub leftovers: Sight<bool>,
-    /// Why the last try to reserve its victims, or to inject it, came to nothing, if it did; a phrase.
+    /// Error of the last attempt to reserve the victims or inject the fault, if it failed.
     pub last_failure: Option<String>,
-    /// What was chosen for it, and what its chaos object is to be. Asked for in the phase `Reserving` alone.
+    /// The selected targets and the chaos object to create. Computed only in the `Reserving` phase.
     pub chosen: Option<Result<Chosen, Refused>>,
 }
 
-/// A window in which it must not run.
+/// A closed policy window that blocks a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Closed {
-    /// Why, a phrase.
+    /// Human-readable reason.
     pub why: String,
-    /// Whether what runs is ended by it.
+    /// Whether the window also aborts faults that are already running.
     pub halts: bool,
 }
 
-/// Something that was looked at, or why it could not be.
+/// An observed value, or the reason it could not be observed.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Sight<T> {
-    /// It was seen.
+    /// The observed value.
     Seen(T),
-    /// It was not; a phrase says why.
+    /// The value could not be observed, for this reason.
     Blind(String),
 }
 
 impl<T> Sight<T> {
-    /// What was seen.
+    /// Returns the value if it was observed.
     pub fn seen(&self) -> Option<&T> {
         match self {
             Self::Seen(it) => Some(it),
@@ -66,56 +68,58 @@ impl<T> Sight<T> {
     }
 }
 
-/// The database or workload that a run is aimed at.
+/// Observed state of the database or workload that a run targets.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Subject {
-    /// How many members it should have.
+    /// Desired number of members.
     pub size: u32,
-    /// How many must be healthy.
+    /// Minimum number of healthy members.
     pub minimum: u32,
-    /// Its members, by name.
+    /// Members, sorted by name.
     pub members: Vec<Member>,
-    /// Whether one of them has to be writable, and it is told which.
+    /// Whether the subject needs a writable member and reports which one it is.
     pub has_primary: bool,
-    /// Why it is not healthy by its own word, a phrase.
+    /// Reason the subject reports itself as unhealthy, if it does.
     pub unhealthy: Option<String>,
-    /// What keeps it busy, a phrase.
+    /// Description of an operation in progress on the subject, if any.
     pub busy: Option<String>,
-    /// Whether that is only to bring back members that are missing.
+    /// Whether that operation only restores missing members.
     pub mending: bool,
-    /// What else fails that it needs, a phrase: the node of a member that is no target, or another unit of it.
+    /// Description of a failing dependency, if any: the node of a member that is not a target, or
+    /// another unit of the database.
     pub failing: Option<String>,
-    /// How far a replica lags behind, where anything tells.
+    /// Replication lag, if it is reported.
     pub lag: Option<Duration>,
-    /// The generation of its resource: how often its spec was changed. None where it changes as it recovers.
+    /// `metadata.generation` of the resource. `None` if it changes during normal recovery.
     pub generation: Option<i64>,
 }
 
 impl Subject {
-    /// How many ready members take writes; none where that is not told.
+    /// Returns the number of ready, writable members, or `None` if the primary is not reported.
     #[must_use]
     pub fn writers(&self) -> Option<usize> {
         let writers = self.members.iter().filter(|it| it.primary && it.ready);
         self.has_primary.then(|| writers.count())
     }
 
-    /// How many members are ready.
+    /// Returns the number of ready members.
     #[must_use]
     pub fn ready(&self) -> u32 {
         let ready = self.members.iter().filter(|it| it.ready).count();
         u32::try_from(ready).unwrap_or(u32::MAX)
     }
 
-    /// What would not be kept once these are hit; nothing where enough others are ready.
+    /// Returns a message if too few members would stay ready once those matching `is_hit` are hit.
     #[must_use]
     pub fn too_few_without(&self, is_hit: impl Fn(&Member) -> bool) -> Option<String> {
         let left = self.members.iter().filter(|it| it.ready && !is_hit(it));
         let left = u32::try_from(left.count()).unwrap_or(u32::MAX);
         let least = self.minimum;
-        (left < least).then(|| format!("{left} members would be ready, {least} must be"))
+        (left < least)
+            .then(|| format!("ready members would drop to {left}, below the minimum of {least}"))
     }
 
-    /// The member of this name, whichever instance it is.
+    /// Returns the member with this namespace and name, regardless of its UID.
     #[must_use]
     pub fn member(&self, namespace: &str, name: &str) -> Option<&Member> {
         let mut all = self.members.iter();
@@ -123,120 +127,122 @@ impl Subject {
     }
 }
 
-/// A member.
+/// Observed state of one member pod.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Member {
-    /// Namespace.
+    /// Namespace of the pod.
     pub namespace: String,
-    /// Name.
+    /// Name of the pod.
     pub name: String,
-    /// Its uid.
+    /// UID of the pod.
     pub uid: String,
-    /// The node it runs on, empty where it has none.
+    /// Node of the pod; empty if it is not scheduled.
     pub node: String,
-    /// The container that `kubectl exec` takes, empty where it has none.
+    /// Default container for `kubectl exec`; empty if there is none.
     pub container: String,
-    /// Whether it is ready and stays.
+    /// Whether the pod is ready and not terminating.
     pub ready: bool,
-    /// Whether it is ready by its own word, and does not count as that because a tool says that it fails.
+    /// Whether the pod reports itself as ready, but counts as not ready because a chaos tool
+    /// reports it as failing.
     pub hidden: bool,
-    /// How often its containers were restarted, all together.
+    /// Total restart count of all containers.
     pub restarts: u32,
-    /// Whether it is the primary, or may be.
+    /// Whether the pod is, or may be, the primary.
     pub primary: bool,
 }
 
-/// Something that was looked at before a run.
+/// One evaluated pre-flight check.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Check {
-    /// What.
+    /// Name of the check.
     pub name: String,
-    /// What was found.
+    /// Result of the check.
     pub result: ResultWord,
-    /// What was seen, for people.
+    /// Human-readable detail.
     pub seen: String,
 }
 
-/// What a probe has answered since it was last asked.
+/// Result of a probe since the previous observation.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Answers {
-    /// The probe or circuit breaker.
+    /// Name of the probe or circuit breaker.
     pub name: String,
-    /// Whether what it says now is good, a breach, or nothing.
+    /// Whether the probe currently passes, is breached, or has no result.
     pub result: ResultWord,
-    /// What was seen, for people.
+    /// Human-readable detail.
     pub seen: String,
-    /// What it found to be wrong with data, if it looks at that.
+    /// Data inconsistency that the probe found, if it checks data.
     pub data: Option<String>,
 }
 
-/// What is known of backups.
+/// Observed state of the subject's backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Backup {
-    /// The newest that is known finished then.
+    /// The latest known backup has finished.
     At {
-        /// When.
+        /// Completion time.
         finished: Timestamp,
-        /// Whether it is the one that the run asked for.
+        /// Whether it is the backup that the run requested.
         own: bool,
     },
-    /// The one that the run asked for is being made.
+    /// The backup that the run requested is in progress.
     Running,
-    /// The one that the run asked for failed; a phrase.
+    /// The backup that the run requested failed, with this message.
     Failed(String),
-    /// There is none.
+    /// No backup exists.
     Never,
-    /// It cannot be told; a phrase says why.
+    /// The state is unknown, for this reason.
     Unknown(String),
 }
 
-/// What is promised to a run in the ledgers.
+/// State of a run's reservations in the ledgers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Promise {
-    /// Nothing.
+    /// Nothing is reserved.
     None,
-    /// All that it is pinned to.
+    /// All pinned pods are reserved.
     Held,
-    /// It was asked for and refused; a sentence.
+    /// The reservation was denied, with this message.
     Refused(String),
-    /// It cannot be told; a phrase says why.
+    /// The state is unknown, for this reason.
     Unknown(String),
 }
 
-/// The chaos object of a run, as it is in the cluster.
+/// Observed state of a run's chaos object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sighting {
-    /// Its uid.
+    /// UID of the object.
     pub uid: String,
-    /// Whether it says that the run has made it, by its label and its fence.
+    /// Whether its label and fence identify it as created by this run.
     pub own: bool,
-    /// Whether it is being deleted.
+    /// Whether the object is being deleted.
     pub deleting: bool,
-    /// What its tool says.
+    /// State reported by the chaos tool.
     pub state: ToolState,
-    /// Whether its tool has begun it a second time.
+    /// Whether the tool has started the fault a second time.
     pub again: bool,
 }
 
-/// What a tool says of a chaos object.
+/// State of a chaos object as reported by its tool.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ToolState {
-    /// It has not begun, or not everywhere.
+    /// Not yet injected, or not on all targets.
     Beginning,
-    /// It is in effect everywhere.
+    /// In effect on all targets.
     InEffect,
-    /// It is over, and nothing of it is left by the tool's own word.
+    /// Finished, and the tool reports that nothing of the fault remains.
     Over,
-    /// It is over, and not by itself: its tool was told to stop it, by a run that ends its fault or by somebody else.
+    /// Stopped early on request, either by the run reverting its fault or by someone else.
     Stopped,
-    /// It is over, and its tool does not say that it ever was in effect: it came too late, or could not begin.
+    /// Finished without the tool ever reporting it as injected: the tool was too late, or could not
+    /// start.
     Void,
-    /// It cannot be carried out; a phrase.
+    /// The tool cannot execute the fault, for this reason.
     Failed(String),
 }
 
 impl ToolState {
-    /// Whether nothing of it is left by the tool's own word.
+    /// Whether the tool reports that nothing of the fault remains.
     #[must_use]
     pub fn is_over(&self) -> bool {
         match self {
@@ -246,51 +252,51 @@ impl ToolState {
     }
 }
 
-/// What was chosen for a run.
+/// The targets selected for a run, and what is needed to inject and revert its fault.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chosen {
-    /// The members that it may hit.
+    /// Members that the run may hit.
     pub members: Vec<Member>,
-    /// What has to be put back, in the words of the status.
+    /// Changes to revert afterwards, as stored in `status.undo`.
     pub undo: Vec<super::spec::status::UndoStatus>,
-    /// The chaos object, where there is one.
+    /// The chaos object to create, if the fault needs one.
     pub object: Option<super::spec::status::ChaosObject>,
-    /// What its chaos object must carry, made up once.
+    /// Token that the chaos object must carry. Generated once per run.
     pub fence: String,
-    /// Which policies say so: a digest of all that they say.
+    /// Digest of the policies that allowed the run.
     pub policies: String,
 }
 
-/// Why nobody could be chosen, or may be hit.
+/// Error when no targets could be selected, or the selected ones may not be hit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refused {
-    /// For machines.
+    /// Machine-readable reason.
     pub reason: Refusal,
-    /// For people.
+    /// Human-readable message.
     pub message: String,
 }
 
-/// The same, the word for machines.
+/// Machine-readable reason of a [`TargetingError`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
-    /// What it is to do cannot be read any more.
+    /// The experiment is no longer valid.
     Invalid,
-    /// Nobody fits, or too few.
+    /// No members match, or too few.
     NoTarget,
-    /// Those who are chosen cannot be told from others.
+    /// The fault cannot be restricted to the selected members.
     NotPinned,
-    /// It is no workload that can be scaled.
+    /// The subject is not a scalable workload.
     NotScalable,
-    /// Too few members would be left.
+    /// Too few ready members would remain.
     WouldBreachMinimum,
-    /// The guard, or the API server, lets nobody do that.
+    /// The validating webhook or the API server denies the fault.
     Denied,
-    /// Whoever has to be asked did not answer.
+    /// The validating webhook or the API server did not respond.
     GuardUnavailable,
 }
 
 impl Refusal {
-    /// Every one.
+    /// All reasons.
     pub const ALL: [Self; 7] = [
         Self::Invalid,
         Self::NoTarget,
@@ -301,7 +307,7 @@ impl Refusal {
         Self::GuardUnavailable,
     ];
 
-    /// The word itself.
+    /// Returns the reason as it appears in the status.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -333,7 +339,7 @@ mod tests {
             ..Subject::default()
         };
         let without = |name: &str| subject.too_few_without(|it| it.name == name);
-        let told = "0 members would be ready, 1 must be";
+        let told = "ready members would drop to 0, below the minimum of 1";
         assert_eq!(without("a").as_deref(), Some(told));
         assert_eq!(without("b"), None);
     }

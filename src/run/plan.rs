@@ -1,4 +1,4 @@
-//! What a run is to do, with all that its author left out.
+//! The timeouts and thresholds of a run, with defaults applied.
 
 use std::time::Duration;
 
@@ -7,25 +7,25 @@ use super::spec::status::PhaseWord;
 use crate::fault::{Action, Effect, Experiment, Fault, Lifetime};
 use crate::policy::spec::values::Span;
 
-/// How long a phase may take, by default.
+/// Default timeouts of the phases.
 const PREFLIGHT: Duration = Duration::from_mins(2);
 const BACKUP: Duration = Duration::from_mins(30);
 const RESERVING: Duration = Duration::from_mins(1);
-/// Until the chaos object is made, and until its effect is seen.
+/// Time allowed to create the chaos object, and then to observe its effect.
 const CREATION: Duration = Duration::from_secs(30);
 const CONFIRMATION: Duration = Duration::from_mins(1);
-/// How much longer than it says a fault may be in effect.
+/// Time by which a fault may overrun its declared duration.
 const GRACE: Duration = Duration::from_mins(1);
-/// By when a database has to have recovered.
+/// Default recovery deadline.
 pub(super) const RECOVERY: Span = Span(Duration::from_mins(2));
-/// How often it is looked whether it has.
+/// Default interval between recovery checks.
 const POLL: Duration = Duration::from_secs(15);
-/// Until somebody is told that a fault does not end.
+/// Time after which a fault that does not end is reported as stuck.
 const REVERTING: Duration = Duration::from_mins(2);
-/// How long what is taken down in an instant is watched before recovery is awaited.
+/// Time for which an instantaneous fault is watched before recovery is awaited.
 const INSTANT: Duration = Duration::from_secs(1);
 
-/// What the API server shows of the pods that are hit.
+/// Actions whose effect is visible in the API server's view of the pods.
 const SHOWN: [Action; 6] = [
     Action::PodKill,
     Action::PodFailure,
@@ -35,68 +35,68 @@ const SHOWN: [Action; 6] = [
     Action::NodeRestart,
 ];
 
-/// All figures of a run, resolved.
+/// All timeouts and thresholds of a run, with defaults applied.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Plan {
-    /// How late it may begin after its tick, what it is put off by included.
+    /// Maximum delay between the tick and the start of the run, including jitter.
     pub starting_deadline: Duration,
-    /// How long everything must have been good before it is injected, and how long that may take.
+    /// Time for which all checks must pass before injection.
     pub stable_before: Duration,
-    /// How long the looking before may take.
+    /// Timeout of the `Preflight` phase.
     pub preflight: Duration,
-    /// How far a replica may lag behind before.
+    /// Maximum replication lag before injection.
     pub max_lag: Duration,
-    /// Whether its author has asked for that.
+    /// Whether the spec sets `max_lag` explicitly.
     pub lag_matters: bool,
-    /// When a backup is made.
+    /// Policy for taking a backup before injection.
     pub backup: BackupWord,
-    /// How old a backup may be.
+    /// Maximum age of the latest backup.
     pub max_age: Option<Duration>,
-    /// How long a backup may take.
+    /// Timeout for taking a backup.
     pub backup_within: Duration,
-    /// How long choosing and promising may take.
+    /// Timeout for selecting and reserving targets.
     pub reserve_within: Duration,
-    /// By when the chaos object must be made.
+    /// Timeout for creating the chaos object.
     pub create_within: Duration,
-    /// By when its effect must be seen, after that.
+    /// Additional timeout for observing the fault's effect.
     pub confirm_within: Duration,
-    /// How long the fault is in effect; none: it acts in an instant.
+    /// Duration of the fault; `None` if it is instantaneous.
     pub lasts: Option<Duration>,
-    /// Whether its tool ends it then; else we do.
+    /// Whether the chaos tool ends the fault after its duration. Otherwise firebreak does.
     pub ends_itself: bool,
-    /// How much longer it may be.
+    /// Time by which the fault may overrun its duration.
     pub grace: Duration,
-    /// By what its effect is told.
+    /// Evidence that confirms the injection.
     pub evidence: Evidence,
-    /// How long no member may be writable.
+    /// Maximum time without a writable member.
     pub max_no_primary: Duration,
-    /// After how long without sight a run is ended.
+    /// Maximum time without a successful observation before the run is aborted.
     pub blind: Duration,
-    /// How often it is looked at while the fault is in effect.
+    /// Polling interval while the fault is in effect.
     pub watch: Duration,
-    /// After how long somebody is told that the fault does not end.
+    /// Time after which a fault that does not end is reported as stuck.
     pub stuck_after: Duration,
-    /// From when recovery is counted.
+    /// Point from which recovery time is measured.
     pub clock: ClockWord,
-    /// By when it must be over.
+    /// Time allowed for recovery.
     pub recovery: Duration,
-    /// How long everything must have been good after.
+    /// Time for which all checks must pass to count as recovered.
     pub stable_after: Duration,
-    /// How often it is looked at then.
+    /// Polling interval during recovery.
     pub poll: Duration,
 }
 
-/// By what it is told that a fault is in effect, beside the word of its tool.
+/// Evidence that a fault is in effect, in addition to its tool's report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Evidence {
-    /// A pinned pod is gone, restarted, or not ready any more.
+    /// A pinned pod is gone, has restarted, or is no longer ready.
     Pods,
-    /// Nothing that the API server shows changes; the word of the tool has to do.
+    /// Nothing changes in the API server's view of the pods, so the tool's report has to suffice.
     ToolAlone,
 }
 
 impl Plan {
-    /// The plan of an experiment, whose chaos object was read.
+    /// Builds the plan from a spec and the experiment that was read from it.
     #[must_use]
     pub fn of(spec: &SanctionedExperimentSpec, experiment: &Experiment) -> Self {
         let or = |span: Option<Span>, default: u64| {
@@ -133,18 +133,18 @@ impl Plan {
             clock: spec.recovery.from.unwrap_or(clock),
             recovery,
             stable_after: or(spec.recovery.stable_for, 30),
-            // Who looks no sooner than at the deadline finds everybody late.
+            // If the first poll came at the deadline, every recovery would look late.
             poll: spec.recovery.poll.map_or(POLL.min(recovery / 2), |it| it.0),
         }
     }
 
-    /// The longest that a run may take from its tick on.
+    /// Returns the maximum duration of a run, measured from its tick.
     #[must_use]
     pub fn longest(&self) -> Duration {
         self.longest_from(PhaseWord::Pending)
     }
 
-    /// The longest that a run may still take which is in this phase.
+    /// Returns the maximum remaining duration of a run that is in `phase`.
     #[must_use]
     pub fn longest_from(&self, phase: PhaseWord) -> Duration {
         let parts = [
@@ -163,17 +163,19 @@ impl Plan {
             .fold(Duration::ZERO, Duration::saturating_add)
     }
 
-    /// How long after its tick a run may still be before its fault, where all that comes first takes as long as it may.
+    /// Returns the maximum time from the tick to the injection, if every earlier phase uses its
+    /// full timeout.
     #[must_use]
     pub fn latest(&self) -> Duration {
-        // What has to be good for long is looked at rarely, and may be seen to have been so only after its time.
+        // A long stability period is sampled rarely, so its completion may be noticed only after
+        // the timeout.
         let preflight = self.preflight.saturating_add(self.stable_before);
         let parts = [preflight, self.backing_up(), self.reserve_within];
         let parts = parts.into_iter();
         parts.fold(self.starting_deadline, Duration::saturating_add)
     }
 
-    /// How long its backup may take, if it makes one.
+    /// Returns the backup timeout, or zero if the run takes no backup.
     fn backing_up(&self) -> Duration {
         match self.backup {
             BackupWord::Never => Duration::ZERO,
@@ -181,14 +183,14 @@ impl Plan {
         }
     }
 
-    /// How long the fault is in effect by its own word.
+    /// Returns the declared duration of the fault, or a short watch period if it is instantaneous.
     #[must_use]
     pub fn in_effect(&self) -> Duration {
         self.lasts.unwrap_or(INSTANT)
     }
 }
 
-/// How old a backup may be: what is asked for, and a day where one is made when it is stale.
+/// Returns the maximum backup age: the configured value, or one day by default for `IfStale`.
 fn max_age(spec: &SanctionedExperimentSpec) -> Option<Duration> {
     let day = Duration::from_hours(24);
     match (spec.backup.max_age, spec.backup.before) {
@@ -198,7 +200,7 @@ fn max_age(spec: &SanctionedExperimentSpec) -> Option<Duration> {
     }
 }
 
-/// How long the longest of its faults lasts; none where all of them act in an instant.
+/// Returns the duration of the longest fault, or `None` if all faults are instantaneous.
 pub(super) fn lasts(experiment: &Experiment) -> Option<Duration> {
     let each = experiment.faults.iter().filter_map(|it| match it.lifetime {
         Lifetime::For(duration) => Some(duration),
@@ -209,7 +211,7 @@ pub(super) fn lasts(experiment: &Experiment) -> Option<Duration> {
 }
 
 fn evidence(experiment: &Experiment) -> Evidence {
-    // A node that is drained shows by the pods that leave it; one that is only cordoned does not.
+    // A drain is visible through the pods that leave the node; a mere cordon is not.
     let drains = |fault: &Fault| fault.action == Action::NodeDrain && fault.effect == Effect::Down;
     let shows = |fault: &Fault| SHOWN.contains(&fault.action) || drains(fault);
     if experiment.faults.iter().any(shows) {
@@ -228,7 +230,7 @@ mod tests {
     use super::*;
     use crate::object::ObjectRef;
 
-    /// The plan of an experiment that does nothing.
+    /// Returns the plan of an experiment without faults.
     fn plan(mut spec: Value) -> Plan {
         spec["hypothesis"] = json!("it holds");
         let spec: SanctionedExperimentSpec = serde_json::from_value(spec).unwrap();

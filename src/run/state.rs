@@ -1,4 +1,4 @@
-//! A run: what it is to do, and where it is.
+//! A run as the state machine sees it: its spec, plan and status.
 
 use jiff::Timestamp;
 
@@ -7,54 +7,55 @@ use super::plan::Plan;
 use super::spec::run::ExperimentRunSpec;
 use super::spec::status::ExperimentRunStatus;
 
-/// The finalizer by which a run is kept until it is closed.
+/// Finalizer that keeps a run until it is closed.
 pub const FINALIZER: &str = "firebreak.dev/run";
-/// The annotation of a run with why somebody ended it.
+/// Annotation of a run that records why a user aborted it.
 pub const STOP_REASON: &str = "firebreak.dev/stop-reason";
 
-/// The longest name of a backup. Operators may add the time to it, in 15 characters, and write that into labels, which
-/// take 63.
+/// Maximum length of a backup name. Operators may append a 15-character timestamp and use the
+/// result as a label value, which is limited to 63.
 const LONGEST_BACKUP: usize = 48;
-/// How many characters of its uid tell a run whose name is cut from others.
+/// Number of UID characters appended to a truncated name to keep it unique.
 const MARK: usize = 8;
 
-/// One execution of a sanctioned experiment, as it is stored.
+/// One execution of a sanctioned experiment, as stored in the cluster.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Run {
-    /// Its namespace.
+    /// Namespace of the run.
     pub namespace: String,
-    /// Its name.
+    /// Name of the run.
     pub name: String,
-    /// Its uid.
+    /// UID of the run.
     pub uid: String,
-    /// When it was made; of a copy, when the first was.
+    /// Creation time. For a copy, the creation time of the original.
     pub created: Timestamp,
-    /// Whether somebody deletes it, which ends it.
+    /// Whether the run is being deleted, which aborts it.
     pub deleting: bool,
-    /// Why somebody ended it, where they said so.
+    /// Reason that a user gave for aborting the run, if any.
     pub stop_reason: Option<String>,
-    /// Whether our finalizer is on it.
+    /// Whether the run has firebreak's finalizer.
     pub held: bool,
-    /// What was asked for.
+    /// Spec of the run.
     pub spec: ExperimentRunSpec,
-    /// The figures of that.
+    /// Timeouts and thresholds resolved from the spec.
     pub plan: Plan,
-    /// Whether a person must agree to it, and nobody has.
+    /// Whether the run requires approval and has not received it.
     pub unapproved: bool,
-    /// Why what it is to do cannot be read any more, if it cannot; a phrase.
+    /// Error message if the run's experiment is no longer valid.
     pub unreadable: Option<String>,
-    /// All that is known of it.
+    /// Stored status, which holds the complete state of the run.
     pub status: ExperimentRunStatus,
 }
 
-/// The instant that a run is for: its tick, or when somebody asked for it by making it.
+/// Returns the time at which a run is due: its tick, or its creation time if it was started
+/// manually.
 #[must_use]
 pub fn due(spec: &ExperimentRunSpec, created: Timestamp) -> Timestamp {
     spec.tick.map_or(created, |tick| tick.0)
 }
 
 impl Run {
-    /// It, for what is made for it.
+    /// Returns the reference with which objects created for this run are marked.
     #[must_use]
     pub fn identity(&self) -> For<'_> {
         For {
@@ -65,7 +66,7 @@ impl Run {
         }
     }
 
-    /// The name of the backup that it asks for.
+    /// Returns the name of the backup that the run requests.
     #[must_use]
     pub fn backup_name(&self) -> String {
         let asked = self.status.backup.as_ref().and_then(|it| it.name.clone());
@@ -73,7 +74,7 @@ impl Run {
     }
 }
 
-/// The name of the run with this name and uid, as far as a backup can have it.
+/// Derives a backup name from the name and UID of a run, truncating it if necessary.
 fn fitting(name: &str, uid: &str) -> String {
     if name.len() <= LONGEST_BACKUP {
         return name.to_owned();

@@ -1,4 +1,5 @@
-//! The fault is in effect. Whatever must not happen meanwhile ends it, and so does not knowing.
+//! The `Active` phase: the fault is in effect. Any safety breach aborts it, and so does a prolonged
+//! failure to observe.
 
 use std::time::Duration;
 
@@ -10,12 +11,12 @@ use crate::run::observed::{Sight, Subject, ToolState};
 use crate::run::plan::Evidence;
 use crate::run::spec::status::{BreachStatus, ResultWord, WatchStatus};
 
-/// A target was hit more than once.
+/// Reason used when a target was hit more than once.
 pub(super) const EXCESS: &str = "ExcessKills";
-/// Or is about to be.
-pub(super) const AGAIN: (&str, &str) = (EXCESS, "its tool has begun it a second time");
+/// Reason and message used when a target is about to be hit again.
+pub(super) const AGAIN: (&str, &str) = (EXCESS, "the chaos tool started the fault a second time");
 
-/// Something that must not be, and for how long it may.
+/// A violated safety condition, and how long it is tolerated.
 struct Breach {
     reason: String,
     seen: String,
@@ -42,8 +43,9 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     let found = breaches(turn);
     let mut watch = turn.run.status.watch.clone().unwrap_or_default();
     let last = watch.last_sample.or(turn.run.status.injected_at);
-    // What was while nobody looked is not seen afterwards. Whoever takes over from a leader that has died needs less. A look
-    // that is yet to come tells of a clock that was set back, by which the fault would last for as much longer.
+    // A gap between observations cannot be made up for later. A leader failover takes less than
+    // this limit. A last sample in the future means that the clock was set back, which would extend
+    // the fault by the same amount.
     let away = turn.apart(last.map(|it| it.0)) > turn.plan.blind.saturating_mul(2);
     if is_seen(turn) {
         watch.last_sample = Some(Moment(turn.now));
@@ -60,36 +62,43 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     let blind = turn.since(watch.last_sample.map(|it| it.0)) > turn.plan.blind;
     turn.next.watch = Some(watch);
     let again = turn.hit_again();
-    let again = again.map(|name| (EXCESS.to_owned(), format!("{name} was replaced again")));
+    let again = again.map(|name| {
+        (
+            EXCESS.to_owned(),
+            format!("{name} was replaced a second time"),
+        )
+    });
     let ended = ended.or(again);
     let split = ended.as_ref().is_some_and(|it| it.0 == SPLIT_BRAIN);
     turn.note_worst(split);
     match ended {
         Some((reason, seen)) => turn.revert(&reason, &seen),
-        None if blind || away => turn.revert("Blind", "nothing could be seen for too long"),
+        None if blind || away => turn.revert("Blind", "the run could not be observed for too long"),
         None => until_over(turn),
     }
 }
 
-/// Whether this look saw what it needs.
+/// Whether both the subject and the chaos object, if any, were observed.
 fn is_seen(turn: &Turn<'_>) -> bool {
     let object = turn.run.status.chaos_object.is_none() || turn.seen.object.seen().is_some();
     object && turn.subject().is_some()
 }
 
-/// The fault ends by itself; what does not is ended.
+/// Waits for the fault to end by itself, and reverts it if it does not.
 fn until_over(turn: &mut Turn<'_>) {
     let ends = turn.run.status.fault_ends_at.map(|it| it.0);
     let past = ends.is_none_or(|ends| turn.now >= ends);
     let over = match &turn.seen.object {
         Sight::Seen(Some(it)) => it.state.is_over(),
-        // What is done without an object lasts until we end it, and what acts in an instant needs none any more.
+        // A fault without a chaos object lasts until firebreak ends it, and an instantaneous fault
+        // no longer needs its object.
         Sight::Seen(None) => {
             past && (turn.run.status.chaos_object.is_none() || turn.plan.lasts.is_none())
         }
         Sight::Blind(_) => false,
     };
-    // What acts in an instant is over when its tool says so; its victims are watched a moment longer.
+    // An instantaneous fault is over when its tool reports so, but its victims are watched a moment
+    // longer.
     let shown = turn.plan.lasts.is_some() && over;
     let overrun = ends.is_none_or(|ends| turn.since(Some(ends)) > turn.plan.grace);
     let short = turn.plan.lasts.is_some_and(|lasts| {
@@ -97,20 +106,24 @@ fn until_over(turn: &mut Turn<'_>) {
         turn.since(asked) < lasts
     });
     if over && short && !turn.plan.ends_itself {
-        // What we have made for that time has done less than it was to.
-        turn.revert("InjectionUnconfirmed", "it was over before its time");
+        // The object that firebreak created for the full duration did less than intended.
+        turn.revert(
+            "InjectionUnconfirmed",
+            "the fault ended before its duration had elapsed",
+        );
     } else if shown || (past && over) {
-        turn.revert(OVER, "the fault is over");
+        turn.revert(OVER, "the fault has ended");
     } else if past && !turn.plan.ends_itself {
-        turn.revert(OVER, "the time of the fault is over");
+        turn.revert(OVER, "the fault's duration has elapsed");
     } else if overrun {
-        turn.revert("Overrun", "its tool has not ended it in time");
+        turn.revert("Overrun", "the chaos tool did not end the fault in time");
     } else {
         turn.wait(turn.plan.watch);
     }
 }
 
-/// Those that were there at the last look go on, the others begin.
+/// Continues the sample count of breaches from the previous observation, and starts it for new
+/// ones.
 fn counted(turn: &Turn<'_>, watch: &WatchStatus, found: &[Breach]) -> Vec<BreachStatus> {
     let count = |breach: &Breach| {
         let before = watch.breaches.iter().find(|it| it.reason == breach.reason);
@@ -124,7 +137,7 @@ fn counted(turn: &Turn<'_>, watch: &WatchStatus, found: &[Breach]) -> Vec<Breach
     found.iter().map(count).collect()
 }
 
-/// Everything that must not be, and is.
+/// Returns all current safety breaches.
 fn breaches(turn: &Turn<'_>) -> Vec<Breach> {
     let mut all = turn
         .subject()
@@ -141,14 +154,17 @@ fn of_members(turn: &Turn<'_>, subject: &Subject) -> Vec<Breach> {
     let mut all = Vec::new();
     let healthy = subject.ready();
     if healthy < subject.minimum {
-        let seen = format!("{healthy} members are ready, {} must be", subject.minimum);
+        let seen = format!(
+            "ready members dropped to {healthy}, below the minimum of {}",
+            subject.minimum
+        );
         all.push(Breach::at_once("InsufficientHealthyReplicas", seen));
     }
     if let Some(writers) = subject.writers().filter(|it| *it > 1) {
-        // While one takes over from another both may be called so for a moment.
+        // During a failover, the old and the new primary may briefly both be reported as primary.
         all.push(Breach {
             samples: 2,
-            ..Breach::at_once(SPLIT_BRAIN, format!("{writers} members take writes"))
+            ..Breach::at_once(SPLIT_BRAIN, format!("{writers} members accept writes"))
         });
     }
     if turn.writers(subject) == Some(0) {
@@ -160,12 +176,12 @@ fn of_members(turn: &Turn<'_>, subject: &Subject) -> Vec<Breach> {
         ));
     }
     if is_put_back(turn) {
-        // What is known of it may be a look old.
+        // The observation may be one sample out of date.
         all.push(Breach {
             samples: 2,
             ..Breach::at_once(
                 "InjectionUnconfirmed",
-                "somebody has put back what was changed",
+                "the injected change was reverted externally",
             )
         });
     }
@@ -176,14 +192,14 @@ fn of_members(turn: &Turn<'_>, subject: &Subject) -> Vec<Breach> {
     let hurt = hurt.filter(|was| !is_target(turn, was));
     let hurt: Vec<&str> = hurt.map(|was| was.name.as_str()).collect();
     if !hurt.is_empty() {
-        let seen = format!("{} changed, and is not a target", hurt.join(", "));
+        let seen = format!("members that are not targets changed: {}", hurt.join(", "));
         all.push(Breach::at_once("CollateralDamage", seen));
     }
     if let Some(name) = risen(turn, subject) {
         let seen = format!("{name} became the primary");
         all.push(Breach::at_once("TargetDrift", seen));
     }
-    // An operator that brings back who was hit does what is tried here.
+    // An operator that restores the victims is doing exactly what the experiment tests.
     let expected = subject.mending && !hit(turn).is_empty();
     if let Some(busy) = subject.busy.as_ref().filter(|_| !expected) {
         all.push(Breach::at_once("Maintenance", busy));
@@ -191,7 +207,7 @@ fn of_members(turn: &Turn<'_>, subject: &Subject) -> Vec<Breach> {
     all
 }
 
-/// Whether anything is as before that is to be changed for as long as the fault lasts.
+/// Whether any change that should last for the whole fault is back in its original state.
 pub(super) fn is_put_back(turn: &Turn<'_>) -> bool {
     turn.seen.put_back.contains(&Sight::Seen(true))
 }
@@ -214,26 +230,26 @@ fn of_probes(turn: &Turn<'_>) -> Vec<Breach> {
     all
 }
 
-/// What its chaos object says beside that it is in effect.
+/// Returns the breach, if any, that the state of the chaos object indicates.
 fn of_object(turn: &Turn<'_>) -> Option<Breach> {
     let recorded = turn.run.status.chaos_object.as_ref()?.uid.as_ref()?;
     match &turn.seen.object {
         Sight::Seen(Some(it)) if it.uid != *recorded => Some(Breach::at_once(
             "ObjectReplaced",
-            "its chaos object was replaced",
+            "the chaos object was replaced",
         )),
         Sight::Seen(Some(it)) => match &it.state {
             ToolState::Failed(why) => Some(Breach::at_once("InjectionFailed", why)),
-            // What it would have done in all of its time nobody knows.
+            // What the fault would have done over its full duration is unknown.
             ToolState::Stopped => Some(Breach::at_once(
                 "InjectionUnconfirmed",
-                "somebody had its tool end it",
+                "the chaos object was stopped externally",
             )),
             ToolState::Beginning | ToolState::InEffect | ToolState::Over | ToolState::Void => None,
         },
         Sight::Seen(None) => Some(Breach::at_once(
             "ObjectGone",
-            "its chaos object was deleted",
+            "the chaos object was deleted",
         )),
         Sight::Blind(_) => None,
     }
@@ -256,7 +272,7 @@ mod tests {
         Moment(NOW - Duration::from_secs(seconds))
     }
 
-    /// A run whose fault has just come into effect, and lasts a minute.
+    /// Returns a run whose one-minute fault has just taken effect.
     fn active() -> Run {
         let mut run = run(false, NOW);
         run.status.phase = PhaseWord::Active;
@@ -265,7 +281,7 @@ mod tests {
         run
     }
 
-    /// Why its fault is ended at this look, if it is.
+    /// Runs one step and returns the revert reason, if any.
     fn ended(run: &Run, object: Option<Sighting>) -> Option<String> {
         let mut seen = seen(Sight::Seen(false));
         seen.object = Sight::Seen(object);

@@ -1,4 +1,4 @@
-//! A backup is made, once, and awaited.
+//! The `BackingUp` phase: requests one backup and waits for it.
 
 use std::time::Duration;
 
@@ -8,7 +8,6 @@ use crate::run::effect::Effect;
 use crate::run::observed::Backup;
 use crate::run::spec::status::PhaseWord;
 
-/// How often it is looked at.
 const LOOK: Duration = Duration::from_secs(5);
 
 pub(super) fn step(turn: &mut Turn<'_>) {
@@ -21,10 +20,10 @@ pub(super) fn step(turn: &mut Turn<'_>) {
             if let Some(taken) = &mut turn.next.backup {
                 taken.finished_at = Some(Moment(*finished));
             }
-            turn.enter(PhaseWord::Reserving, "the backup is made");
+            turn.enter(PhaseWord::Reserving, "backup completed");
         }
         Backup::Failed(why) => turn.skip("BackupFailed", why),
-        _ if late => turn.skip("BackupFailed", "the backup was not finished in time"),
+        _ if late => turn.skip("BackupFailed", "timed out waiting for the backup"),
         Backup::Running => turn.wait(LOOK),
         Backup::At { own: false, .. } | Backup::Never | Backup::Unknown(_) => {
             turn.ask(Effect::BackUp(turn.run.backup_name()));

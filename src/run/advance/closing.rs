@@ -1,4 +1,5 @@
-//! What was promised is given back, what was made is removed, and the run is let go.
+//! The `Closing` and `Closed` phases: release the reservations, delete the chaos object, and remove
+//! the finalizer.
 
 use std::time::Duration;
 
@@ -8,10 +9,10 @@ use crate::run::effect::Effect;
 use crate::run::observed::{Promise, Sight};
 use crate::run::spec::status::{ChaosObject, PhaseWord};
 
-/// How often it is looked at: soon at first, for most of it takes a moment.
+/// Polling interval at the start of the phase, since most cleanup finishes quickly.
 const SOON: Duration = Duration::from_secs(1);
 const LOOK: Duration = Duration::from_secs(5);
-/// How long that is.
+/// Time for which `FAST_POLL_INTERVAL` applies.
 const MOMENT: Duration = Duration::from_secs(10);
 
 pub(super) fn step(turn: &mut Turn<'_>) {
@@ -26,7 +27,8 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     }
 }
 
-/// What was promised is given back once the database has again what it needs.
+/// Releases the reservations once the subject has its minimum of ready members again. Returns
+/// whether none are left.
 fn give_back(turn: &mut Turn<'_>) -> bool {
     match &turn.seen.promise {
         Promise::None | Promise::Refused(_) => true,
@@ -42,7 +44,8 @@ fn give_back(turn: &mut Turn<'_>) -> bool {
     }
 }
 
-/// The chaos object stays until here, so that its name is taken.
+/// Deletes the chaos object and returns whether it is gone. It is kept until this phase so that its
+/// name stays taken.
 fn remove(turn: &mut Turn<'_>) -> bool {
     let Some(object) = turn.run.status.chaos_object.clone() else {
         return true;
@@ -55,7 +58,7 @@ fn remove(turn: &mut Turn<'_>) -> bool {
             let uid = Some(it.uid.clone());
             turn.ask(Effect::Delete(Box::new(ChaosObject { uid, ..object })));
             if turn.elapsed() > turn.plan.stuck_after {
-                let held = "the fault is over, and its chaos object does not go; the run stays open until it does";
+                let held = "the fault has ended, but its chaos object is stuck in deletion; the run stays open until it is gone";
                 turn.tell_people(CLEANUP_STUCK, held);
             }
             false
@@ -65,7 +68,8 @@ fn remove(turn: &mut Turn<'_>) -> bool {
 
 pub(super) fn closed(turn: &mut Turn<'_>) {
     if turn.run.held {
-        // Whoever has stored that it is closed may have died before its database was stopped.
+        // The leader that stored `Closed` may have died before it halted experiments on the
+        // database.
         turn.halt_where_grave(turn.run.status.reason.as_deref());
         turn.ask(Effect::LetGo);
         turn.wait(LOOK);

@@ -1,4 +1,4 @@
-//! A run for the tests of its phases, and what is seen of it.
+//! Fixtures for the phase tests: a run and its observations.
 
 use jiff::Timestamp;
 use serde_json::json;
@@ -16,7 +16,7 @@ use crate::run::spec::status::{
 };
 use crate::run::state::Run;
 
-/// A run that drains the node of `pg-1`, and is injecting.
+/// Returns a run in the `Injecting` phase that drains the node of `pg-1`.
 pub(super) fn run(evict: bool, now: Timestamp) -> Run {
     let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
         "metadata": {"name": "drill", "namespace": "db"},
@@ -73,7 +73,7 @@ pub(super) fn run(evict: bool, now: Timestamp) -> Run {
     }
 }
 
-/// What is seen of it while its pod is as it was.
+/// Returns an observation in which the pod is unchanged.
 pub(super) fn seen(put_back: Sight<bool>) -> Observed {
     let member = Member {
         namespace: "db".to_owned(),
@@ -103,7 +103,7 @@ pub(super) fn seen(put_back: Sight<bool>) -> Observed {
     }
 }
 
-/// The chaos object of a run, once it was made.
+/// Returns the run's chaos object after it was created.
 pub(super) fn made() -> ChaosObject {
     ChaosObject {
         api_version: "chaos-mesh.org/v1alpha1".to_owned(),
@@ -115,7 +115,7 @@ pub(super) fn made() -> ChaosObject {
     }
 }
 
-/// What is seen under its name: with the uid `it` that is the run's own.
+/// Returns the state of an object with the chaos object's name. The UID `it` marks the run's own.
 pub(super) fn sighting(uid: &str, state: ToolState) -> Sighting {
     Sighting {
         uid: uid.to_owned(),

@@ -1,5 +1,5 @@
-//! The fault is injected, at most once: only before its deadline, only under a name that is a function of the
-//! run, and never again once it was seen.
+//! The `Injecting` phase. The fault is injected at most once: only before its deadline, only under
+//! a name derived from the run, and never again once it was observed.
 
 use std::time::Duration;
 
@@ -13,13 +13,9 @@ use crate::run::observed::{Member, Sight, Sighting, ToolState};
 use crate::run::plan::Evidence;
 use crate::run::spec::status::{ChaosObject, OutcomeWord, PhaseWord, WatchStatus};
 
-/// Another object has the place of the one that the run has made.
-const REPLACED: (&str, &str) = (
-    "ObjectReplaced",
-    "its chaos object was replaced by somebody",
-);
+/// Reason and message used when another object has replaced the one that the run created.
+const REPLACED: (&str, &str) = ("ObjectReplaced", "the chaos object was replaced externally");
 
-/// How often it is looked at.
 const LOOK: Duration = Duration::from_secs(1);
 
 pub(super) fn step(turn: &mut Turn<'_>) {
@@ -29,41 +25,43 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     }
 }
 
-/// Without an object what is done bears its own bounds: instances by uid, numbers that are absolute.
+/// Injects a native fault that has no chaos object. Retries are safe because pods are addressed by
+/// UID and replica counts are absolute.
 fn act(turn: &mut Turn<'_>) {
     let asked = turn.run.status.asked_at;
     let hit = hit(turn);
     let shows = match turn.plan.evidence {
-        // Half of it is not all of it: a budget may permit one eviction and not yet the next.
+        // Wait for every target: a PodDisruptionBudget may allow one eviction but not yet the next.
         Evidence::Pods => hit.len() == targets(turn).count(),
         Evidence::ToolAlone => !turn.run.status.undo.is_empty(),
     };
-    // A pod may also have died by itself.
+    // A pod may also have died on its own.
     let mut put_back = turn.seen.put_back.iter();
     let is_changed = put_back.all(|it| *it == Sight::Seen(false));
     if asked.is_some() && shows && is_changed {
         confirmed(turn);
     } else if expired(turn) {
-        let late = with_last_try(turn, "not all of it came about in time");
+        let late = with_last_try(turn, "timed out before the fault took full effect");
         turn.revert("InjectionUnconfirmed", &late);
     } else if asked.is_none() && !hit.is_empty() {
-        let changed = format!("{} changed before anything was done", hit.join(", "));
+        let changed = format!("{} changed before injection", hit.join(", "));
         turn.skip("TargetDrift", &changed);
     } else if asked.is_some() && !hit.is_empty() && is_put_back(turn) {
-        // An operator or autoscaler keeps it as it was: to change it again would hit again.
+        // An operator or autoscaler restores the original state. Applying the change again would
+        // hit again.
         turn.revert(
             "InjectionUnconfirmed",
-            "what was changed was put back by somebody",
+            "the injected change was reverted externally",
         );
     } else if asked.is_some() && !hit.is_empty() && !is_changed {
-        // Nobody can tell whether that is so.
+        // It is unknown whether the change was reverted.
         turn.wait(LOOK);
     } else if asked.is_some() || may_begin(turn) {
         go_on(turn);
     }
 }
 
-/// Does what is not done yet of what was begun, where those who are left can bear it.
+/// Applies the outstanding part of the fault, provided that enough members stay ready.
 fn go_on(turn: &mut Turn<'_>) {
     let Some(subject) = turn.subject() else {
         return turn.wait(LOOK);
@@ -81,18 +79,22 @@ fn go_on(turn: &mut Turn<'_>) {
     }
 }
 
-/// Whether it may be injected now: all is as it was when it was promised, and there is time. Else that is awaited for as long
-/// as there is time, or the run is ended: as one of which nothing was injected, unless that was asked for already.
+/// Whether the fault may be injected now: nothing has changed since the reservation, and the
+/// deadline has not passed.
+///
+/// Otherwise waits until the deadline, or ends the run. The run counts as never injected unless
+/// injection was already requested.
 fn may_begin(turn: &mut Turn<'_>) -> bool {
     let asked = turn.run.status.asked_at.is_some();
     let by = turn.run.status.inject_by.map(|by| by.0);
     let unfit = unfit(turn);
     if by.is_none_or(|by| turn.now >= by) {
-        let late = "nothing could be injected in time; make another run";
+        let late = "timed out before the fault could be injected; create a new run";
         let late = with_last_try(turn, late);
         match unfit.filter(|_| !asked) {
             Some(why) => turn.skip("NotHealthy", &why),
-            // The last request may be under way: the fence refuses it once this is stored.
+            // The last request may still be in flight. Once this status is stored, the fence
+            // rejects it.
             None => turn.close(OutcomeWord::Error, "NotInjected", &late),
         }
         return false;
@@ -100,7 +102,7 @@ fn may_begin(turn: &mut Turn<'_>) -> bool {
     let drift = turn.subject().and_then(|subject| drift(turn, subject));
     match (drift, asked) {
         (Some(drift), false) => turn.skip("TargetDrift", &drift),
-        // What was asked for may have done that.
+        // The requested fault may have caused the drift.
         (Some(drift), true) => turn.revert("TargetDrift", &drift),
         (None, _) if turn.subject().is_some() && unfit.is_none() => return true,
         (None, _) => turn.wait(LOOK),
@@ -113,19 +115,19 @@ fn by_object(turn: &mut Turn<'_>, object: &ChaosObject) {
         (Sight::Blind(_), _) => waiting(turn),
         (Sight::Seen(None), None) => create(turn, object),
         (Sight::Seen(None), Some(_)) => {
-            turn.revert("ObjectGone", "its chaos object was deleted by somebody");
+            turn.revert("ObjectGone", "the chaos object was deleted externally");
         }
         (Sight::Seen(Some(it)), None) if !it.own && turn.run.status.asked_at.is_none() => {
-            let taken = "an object of that name is not this run's";
+            let taken = "an object with the same name exists and does not belong to this run";
             turn.close(OutcomeWord::Error, "NameTaken", taken);
         }
-        // Its own may have been there for a moment, and done something.
+        // The run's own object may have existed briefly and had an effect.
         (Sight::Seen(Some(it)), None) if !it.own => turn.revert(REPLACED.0, REPLACED.1),
         (Sight::Seen(Some(it)), None) => {
             if let Some(object) = &mut turn.next.chaos_object {
                 object.uid = Some(it.uid.clone());
             }
-            turn.tell("its chaos object was made");
+            turn.tell("created the chaos object");
             turn.wait(Duration::ZERO);
         }
         (Sight::Seen(Some(it)), Some(uid)) if it.uid != *uid || !it.own => {
@@ -154,9 +156,13 @@ fn confirm(turn: &mut Turn<'_>, it: &Sighting) {
     };
     match &it.state {
         ToolState::Failed(why) => turn.revert("InjectionFailed", why),
-        // Nothing else would show it; what pods show counts for more than this word.
+        // The tool's report is the only evidence here. Where pods show the effect, they take
+        // precedence.
         ToolState::Void if turn.plan.evidence == Evidence::ToolAlone => {
-            turn.revert("InjectionUnconfirmed", "it was over before it had begun");
+            turn.revert(
+                "InjectionUnconfirmed",
+                "the chaos object finished without injecting the fault",
+            );
         }
         ToolState::InEffect | ToolState::Over | ToolState::Stopped | ToolState::Void if seen => {
             confirmed(turn);
@@ -171,7 +177,10 @@ fn confirm(turn: &mut Turn<'_>, it: &Sighting) {
 
 fn waiting(turn: &mut Turn<'_>) {
     if expired(turn) {
-        turn.revert("InjectionUnconfirmed", "its effect was not seen in time");
+        turn.revert(
+            "InjectionUnconfirmed",
+            "timed out waiting for the fault to take effect",
+        );
     } else {
         turn.wait(LOOK);
     }
@@ -196,8 +205,10 @@ fn confirmed(turn: &mut Turn<'_>) {
         ..WatchStatus::default()
     });
     let what = match turn.plan.evidence {
-        Evidence::Pods => format!("in effect on {}", hit.join(", ")),
-        Evidence::ToolAlone => "in effect by the word of its tool alone".to_owned(),
+        Evidence::Pods => format!("injected; observed on {}", hit.join(", ")),
+        Evidence::ToolAlone => {
+            "injected, as reported by the tool (not verified on the pods)".to_owned()
+        }
     };
     turn.enter(PhaseWord::Active, &what);
 }
@@ -210,20 +221,20 @@ mod tests {
     use super::*;
     use crate::run::observed::{Observed, Subject};
 
-    /// What is seen while the operator of the database is at work.
+    /// Returns an observation in which the database's operator is busy.
     fn busy() -> Observed {
         let mut seen = seen(Sight::Seen(true));
         if let Sight::Seen(subject) = &mut seen.subject {
-            subject.busy = Some("it is upgraded".to_owned());
+            subject.busy = Some("an upgrade is in progress".to_owned());
         }
         seen
     }
 
-    /// Its tool came after its time was over.
+    /// The tool reached the object only after its duration had elapsed.
     #[test]
     fn what_was_over_before_it_had_begun_is_not_taken_for_injected() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
-        // The second shows by its pods, one of which is another than before.
+        // In the second row the pods are the evidence, and one of them was replaced.
         let rows = [
             (false, ToolState::Void, PhaseWord::Reverting),
             (true, ToolState::Void, PhaseWord::Active),
@@ -251,7 +262,7 @@ mod tests {
         }
     }
 
-    /// One of its pods is another than before.
+    /// One of the pods was replaced.
     #[test]
     fn what_cannot_be_seen_is_neither_taken_for_put_back_nor_changed_again() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();

@@ -1,20 +1,22 @@
-//! What has become of the members since the targets were chosen: told in one way before the fault, during it and after.
+//! Compares the members with their state when the targets were selected. The same comparison is
+//! used before, during and after the fault.
 
 use super::turn::Turn;
 use crate::run::observed::Subject;
 use crate::run::spec::status::{MemberStatus, PinnedPod};
 
-/// The pods that it may hit.
+/// Returns the pinned pods.
 pub(super) fn targets<'r>(turn: &Turn<'r>) -> impl Iterator<Item = &'r PinnedPod> {
     turn.run.status.pinned.iter().flatten()
 }
 
-/// Whether somebody who was there is a target.
+/// Whether a recorded member is a target.
 pub(super) fn is_target(turn: &Turn<'_>, was: &MemberStatus) -> bool {
     targets(turn).any(|pod| pod.uid == was.uid)
 }
 
-/// The targets of which the API server shows that they were hit. What only their tool says is no evidence.
+/// Returns the targets that the API server shows as hit. A report by the chaos tool alone is not
+/// evidence.
 pub(super) fn hit(turn: &Turn<'_>) -> Vec<String> {
     let Some(subject) = turn.subject() else {
         return Vec::new();
@@ -24,7 +26,8 @@ pub(super) fn hit(turn: &Turn<'_>) -> Vec<String> {
     hit.map(|was| was.name.clone()).collect()
 }
 
-/// The members that are not as they were, also where only a tool says so.
+/// Returns the members that have changed, including those that only a chaos tool reports as
+/// failing.
 pub(super) fn changed<'r>(turn: &Turn<'r>, subject: &Subject) -> Vec<&'r MemberStatus> {
     let fails = |was: &MemberStatus| {
         let now = subject.member(&was.namespace, &was.name);
@@ -35,7 +38,7 @@ pub(super) fn changed<'r>(turn: &Turn<'r>, subject: &Subject) -> Vec<&'r MemberS
     changed.collect()
 }
 
-/// Whether a member is gone, another instance than before, restarted, or no longer ready by its own word.
+/// Whether a member is gone, was replaced, has restarted, or no longer reports itself as ready.
 fn is_hit(subject: &Subject, was: &MemberStatus) -> bool {
     let now = subject.member(&was.namespace, &was.name);
     now.is_none_or(|now| {
@@ -44,23 +47,26 @@ fn is_hit(subject: &Subject, was: &MemberStatus) -> bool {
     })
 }
 
-/// Who is not as he was when the targets were chosen. What happens to those who are no targets would be told to be of the
-/// fault.
+/// Describes the first member that has changed since the targets were selected. Non-targets count
+/// too, because their changes would be attributed to the fault.
 pub(super) fn drift(turn: &Turn<'_>, subject: &Subject) -> Option<String> {
     let of_target = |pod: &PinnedPod| match subject.member(&pod.namespace, &pod.name) {
-        None => Some(format!("{} is gone", pod.name)),
-        Some(it) if it.uid != pod.uid => Some(format!("{} is another instance", pod.name)),
+        None => Some(format!("{} no longer exists", pod.name)),
+        Some(it) if it.uid != pod.uid => Some(format!("{} was replaced", pod.name)),
         Some(it) if it.primary && !pod.primary => Some(format!("{} became the primary", pod.name)),
         Some(_) => None,
     };
     targets(turn).find_map(of_target).or_else(|| {
         let changed = changed(turn, subject);
         let first = changed.first()?;
-        Some(format!("{} changed since then", first.name))
+        Some(format!(
+            "{} changed after the targets were selected",
+            first.name
+        ))
     })
 }
 
-/// A target that was not the primary when it was chosen, and is now.
+/// Returns a target that has become the primary since it was selected.
 pub(super) fn risen<'s>(turn: &Turn<'_>, subject: &'s Subject) -> Option<&'s str> {
     let mut members = subject.members.iter().filter(|_| subject.has_primary);
     let risen = members.find(|it| {
@@ -70,7 +76,7 @@ pub(super) fn risen<'s>(turn: &Turn<'_>, subject: &'s Subject) -> Option<&'s str
     risen.map(|it| it.name.as_str())
 }
 
-/// Whether none of the targets is there any more, as the instance that it was. Who they were may not be known any more.
+/// Whether all pinned pods are gone, by UID. False if the status no longer lists them.
 pub(super) fn are_gone(turn: &Turn<'_>) -> bool {
     let known = targets(turn).next().is_some();
     turn.subject().filter(|_| known).is_some_and(|subject| {
@@ -96,7 +102,7 @@ mod tests {
         }
         let turn = Turn::new(&run, &seen, Timestamp::UNIX_EPOCH);
         let told = turn.subject().and_then(|it| drift(&turn, it));
-        assert_eq!(told.as_deref(), Some("pg-1 is another instance"));
+        assert_eq!(told.as_deref(), Some("pg-1 was replaced"));
     }
 
     #[test]
@@ -112,7 +118,7 @@ mod tests {
             ready: false,
             ..was.clone()
         };
-        // Only a tool says that it fails.
+        // Only a chaos tool reports this one as failing.
         let hidden = Member {
             hidden: true,
             ..unready.clone()

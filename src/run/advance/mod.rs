@@ -1,8 +1,9 @@
-//! What a run does next: the whole of its life, one phase a file.
+//! The state machine of a run, with one file per phase.
 //!
-//! The answer is a status to be stored, and what is to be done once it is. So what was about to be done is
-//! known to whoever continues, and everything that is done may be done again. There is one way out: whatever
-//! ends a run, its fault is reverted, its recovery awaited, and what was promised to it given back.
+//! Each step returns a status to store and the effects to execute once it is stored. A new leader
+//! therefore knows what was about to be done, and every effect is idempotent. There is a single
+//! exit path: whatever ends a run, its fault is reverted, recovery is awaited, and its reservations
+//! are released.
 
 mod pending;
 mod preflight;
@@ -30,18 +31,18 @@ use super::state::Run;
 pub(crate) use turn::OVER;
 use turn::Turn;
 
-/// What a run does next.
+/// The result of advancing a run once.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Step {
-    /// What is to be stored, if it is not what is.
+    /// Status to store, if it differs from the current one.
     pub status: ExperimentRunStatus,
-    /// What is to be done then, in this order.
+    /// Effects to execute, in order, after the status is stored.
     pub effects: Vec<Effect>,
-    /// When to look again at the latest; none: it is over.
+    /// Latest time for the next reconcile; `None` if the run is finished.
     pub wake: Option<Timestamp>,
 }
 
-/// What a run does next. The same arguments always give the same step.
+/// Computes the next step of a run. Deterministic: the same arguments always give the same step.
 #[must_use]
 pub fn advance(run: &Run, seen: &Observed, now: Timestamp) -> Step {
     let mut turn = Turn::new(run, seen, now);

@@ -1,4 +1,4 @@
-//! What must hold before: all of it, for a while without a break.
+//! The `Preflight` phase: all checks must pass continuously for the stability period.
 
 use std::time::Duration;
 
@@ -10,16 +10,16 @@ use crate::run::plan::Plan;
 use crate::run::spec::sanctioned::BackupWord;
 use crate::run::spec::status::{BackupTaken, CheckStatus, PhaseWord, ResultWord};
 
-/// More than one member takes writes.
+/// Reason used when more than one member accepts writes.
 pub(super) const SPLIT_BRAIN: &str = "SplitBrain";
 
-/// Something fails that a database needs, and that no experiment has touched.
+/// Reason used when a dependency of the database fails that no experiment has touched.
 pub(super) const UNRELATED: &str = "UnrelatedFailure";
 
-/// Its operator is at work.
+/// Reason used when the database's operator has an operation in progress.
 pub(super) const BUSY: &str = "Busy";
 
-/// How many looks make a while.
+/// Minimum number of passing samples in the stability period.
 const LOOKS: u32 = 3;
 
 pub(super) fn step(turn: &mut Turn<'_>) {
@@ -40,29 +40,32 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     let before = turn.next.good_looks.unwrap_or(0);
     let looks = open.is_none().then(|| before.saturating_add(1));
     turn.next.good_looks = looks;
-    // Time that passes while nobody looks shows nothing.
+    // Elapsed time without observations proves nothing.
     let needed = if turn.plan.stable_before.is_zero() {
         1
     } else {
         LOOKS
     };
-    let seen = looks.unwrap_or(0) >= needed;
+    let enough_samples = looks.unwrap_or(0) >= needed;
     let good = turn.next.good_since.map(|since| turn.since(Some(since.0)));
     let late = turn.elapsed() > turn.plan.preflight;
     match (good, open) {
-        (Some(good), _) if good >= turn.plan.stable_before && seen => ready(turn),
+        (Some(good), _) if good >= turn.plan.stable_before && enough_samples => ready(turn),
         (_, Some((name, seen))) if late => turn.skip(&name, &seen),
-        (_, None) if late => turn.skip("Unstable", "it was not healthy for long enough"),
+        (_, None) if late => turn.skip(
+            "Unstable",
+            "the target did not stay healthy for preflight.stableFor",
+        ),
         _ => turn.wait(look(turn.plan.stable_before)),
     }
 }
 
-/// How often it is looked at, so that a while is seen in several looks.
+/// Returns a polling interval that samples the stability period several times.
 fn look(stable: Duration) -> Duration {
     (stable / LOOKS).max(Duration::from_secs(1))
 }
 
-/// A check as it is noted, with the instant at which its result came to be.
+/// Converts a check to its status entry. The timestamp is kept while the result is unchanged.
 fn noted(turn: &Turn<'_>, check: Check, now: Moment) -> CheckStatus {
     let before = turn.run.status.checks.iter();
     let same = before
@@ -76,7 +79,7 @@ fn noted(turn: &Turn<'_>, check: Check, now: Moment) -> CheckStatus {
     }
 }
 
-/// Everything holds: a backup is made, or victims are chosen.
+/// Moves on to `BackingUp` or `Reserving` after all checks have passed.
 fn ready(turn: &mut Turn<'_>) {
     let plan = turn.plan;
     let fresh = match &turn.seen.backup {
@@ -88,28 +91,37 @@ fn ready(turn: &mut Turn<'_>) {
         Backup::Running | Backup::Failed(_) | Backup::Never | Backup::Unknown(_) => None,
     };
     match (plan.backup, fresh) {
-        (BackupWord::Never, _) => turn.enter(PhaseWord::Reserving, "what must hold before holds"),
+        (BackupWord::Never, _) => turn.enter(PhaseWord::Reserving, "all pre-flight checks passed"),
         (BackupWord::IfStale, Some(finished)) => {
             turn.next.backup = Some(BackupTaken {
                 name: None,
                 finished_at: Some(Moment(finished)),
             });
-            turn.enter(PhaseWord::Reserving, "the newest backup is new enough");
+            turn.enter(
+                PhaseWord::Reserving,
+                "all pre-flight checks passed; the latest backup is recent enough",
+            );
         }
         (BackupWord::IfStale, None) | (BackupWord::Always, _) if turn.run.spec.dry_run => {
-            turn.enter(PhaseWord::Reserving, "a backup would be made");
+            turn.enter(
+                PhaseWord::Reserving,
+                "all pre-flight checks passed; a backup would be taken (dry run)",
+            );
         }
         (BackupWord::IfStale, None) | (BackupWord::Always, _) => {
             turn.next.backup = Some(BackupTaken {
                 name: Some(turn.run.backup_name()),
                 finished_at: None,
             });
-            turn.enter(PhaseWord::BackingUp, "a backup is made");
+            turn.enter(
+                PhaseWord::BackingUp,
+                "all pre-flight checks passed; taking a backup",
+            );
         }
     }
 }
 
-/// All that is looked at. A bad one ends the run, the others are awaited.
+/// Evaluates all checks. A `Bad` result skips the run; any other that is not `Good` is awaited.
 fn checks(turn: &Turn<'_>) -> Vec<Check> {
     let mut all = match &turn.seen.subject {
         Sight::Blind(why) => vec![check("Unseen", ResultWord::Unknown, why)],
@@ -124,13 +136,14 @@ fn checks(turn: &Turn<'_>) -> Vec<Check> {
     all
 }
 
-/// What has to hold beside the database, until it is hurt.
+/// Returns the checks and probes, other than those of the subject, that must pass until injection.
 pub(super) fn of_others(turn: &Turn<'_>) -> Vec<Check> {
     let probes = turn.seen.probes.iter().map(probe);
     turn.seen.checks.iter().cloned().chain(probes).collect()
 }
 
-/// What of a database has to hold before it is hurt, and after.
+/// Returns the health checks of the subject, which must pass before injection and again for
+/// recovery.
 pub(super) fn of_subject(subject: &Subject, turn: &Turn<'_>) -> Vec<Check> {
     let (ready, size) = (subject.ready(), subject.size);
     let writers = turn.writers(subject);
@@ -156,13 +169,13 @@ pub(super) fn of_subject(subject: &Subject, turn: &Turn<'_>) -> Vec<Check> {
         unless(
             "Unhealthy",
             subject.unhealthy.as_ref(),
-            "healthy by its own word",
+            "reports no health problem",
         ),
         awaited(
             "NoPrimary",
             primary,
             if primary {
-                "a member takes writes"
+                "a member accepts writes"
             } else {
                 "no ready member is the primary"
             }
@@ -171,34 +184,37 @@ pub(super) fn of_subject(subject: &Subject, turn: &Turn<'_>) -> Vec<Check> {
         awaited(
             SPLIT_BRAIN,
             writers.is_none_or(|it| it < 2),
-            writers.map_or("nobody tells who takes writes".to_owned(), |it| {
-                format!("{it} members take writes")
+            writers.map_or("member roles are not reported".to_owned(), |it| {
+                format!("members that accept writes: {it}")
             }),
         ),
         unless(
             UNRELATED,
             subject.failing.as_ref(),
-            "nothing fails that it needs",
+            "no dependency is failing",
         ),
-        unless(BUSY, subject.busy.as_ref(), "nothing keeps it busy"),
+        unless(BUSY, subject.busy.as_ref(), "no operation is in progress"),
         lagging(subject.lag, turn.plan),
     ]
 }
 
-/// Whether replicas keep up. Where nothing tells, only who has asked for that has to know.
+/// Checks replication lag. An unreported lag passes unless the spec sets `maxLag` explicitly.
 fn lagging(lag: Option<Duration>, plan: &Plan) -> Check {
     let (result, seen) = match lag {
         Some(lag) if lag > plan.max_lag => {
             (ResultWord::Waiting, format!("a replica is {lag:?} behind"))
         }
-        Some(_) => (ResultWord::Good, "replicas keep up".to_owned()),
+        Some(_) => (
+            ResultWord::Good,
+            "replication lag is within the limit".to_owned(),
+        ),
         None if plan.lag_matters => (
             ResultWord::Unknown,
-            "nothing tells how far replicas are behind".to_owned(),
+            "replication lag is not reported, but preflight.maxLag is set".to_owned(),
         ),
         None => (
             ResultWord::Good,
-            "nothing tells that replicas are behind".to_owned(),
+            "replication lag is not reported".to_owned(),
         ),
     };
     check("Lagging", result, &seen)
@@ -209,25 +225,28 @@ fn backup(turn: &Turn<'_>, max: Duration) -> Check {
         Backup::At { finished, .. } => match age_of(*finished, turn.now) {
             Some(age) if age <= max => (
                 ResultWord::Good,
-                format!("the newest finished at {finished}"),
+                format!("the latest backup finished at {finished}"),
             ),
             Some(_) => (
                 ResultWord::Bad,
-                format!("the newest finished at {finished}, and may be {max:?} old"),
+                format!(
+                    "the latest backup finished at {finished}, which exceeds the maximum age of {max:?}"
+                ),
             ),
             None => (
                 ResultWord::Unknown,
-                format!("the newest says it finished at {finished}, which is yet to come"),
+                format!("the latest backup reports a completion time in the future: {finished}"),
             ),
         },
-        Backup::Running => (ResultWord::Waiting, "one is being made".to_owned()),
+        Backup::Running => (ResultWord::Waiting, "a backup is in progress".to_owned()),
         Backup::Failed(why) | Backup::Unknown(why) => (ResultWord::Unknown, why.clone()),
-        Backup::Never => (ResultWord::Bad, "there is none".to_owned()),
+        Backup::Never => (ResultWord::Bad, "no backup exists".to_owned()),
     };
     check("BackupStale", result, &seen)
 }
 
-/// A probe that fails may come to succeed; a figure out of its bounds may come back.
+/// Converts a probe result to a check. A breach is awaited, since a failing probe or an
+/// out-of-bounds metric may recover.
 fn probe(answers: &Answers) -> Check {
     let result = match answers.result {
         ResultWord::Bad => ResultWord::Waiting,
@@ -330,8 +349,14 @@ mod tests {
         for (newest, expected) in [
             (to_come, ResultWord::Unknown),
             (Backup::Running, ResultWord::Waiting),
-            (Backup::Failed("no room".to_owned()), ResultWord::Unknown),
-            (Backup::Unknown("no answer".to_owned()), ResultWord::Unknown),
+            (
+                Backup::Failed("no space left".to_owned()),
+                ResultWord::Unknown,
+            ),
+            (
+                Backup::Unknown("request timed out".to_owned()),
+                ResultWord::Unknown,
+            ),
             (Backup::Never, ResultWord::Bad),
         ] {
             seen.backup = newest;

@@ -1,8 +1,9 @@
-//! Victims are chosen and written down with what has to be put back; then they are promised to the run.
+//! The `Reserving` phase: selects the victims and records them, along with the changes to revert,
+//! then reserves them in the ledgers.
 
 use std::time::Duration;
 
-use super::members::drift;
+use super::members::{drift, targets};
 use super::preflight::BUSY;
 use super::turn::Turn;
 use crate::policy::spec::values::Moment;
@@ -10,12 +11,11 @@ use crate::run::effect::Effect;
 use crate::run::observed::{Check, Chosen, Promise, Refusal};
 use crate::run::spec::status::{MemberStatus, PhaseWord, PinnedPod, ResultWord};
 
-/// How often it is looked at.
 const LOOK: Duration = Duration::from_secs(1);
 
 pub(super) fn step(turn: &mut Turn<'_>) {
     let late = turn.elapsed() > turn.plan.reserve_within;
-    // Who has just taken over has to ask before anything answers.
+    // A new leader has no results until it has run the probes itself.
     let beside = super::preflight::of_others(turn).into_iter();
     let open = beside.into_iter().find(|it| it.result != ResultWord::Good);
     if let Some(open) = open {
@@ -26,7 +26,7 @@ pub(super) fn step(turn: &mut Turn<'_>) {
         };
     }
     if let Some(amiss) = amiss(turn) {
-        // Its own backup is over a moment before that is known of its database.
+        // The run's own backup finishes shortly before the database's status reflects that.
         return if amiss.name == BUSY && !late {
             turn.wait(LOOK);
         } else {
@@ -36,7 +36,7 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     let is_open = turn.run.status.pinned.is_none();
     let refused = is_open && matches!(turn.seen.chosen, Some(Err(_)));
     if late && !refused {
-        let why = with_last_try(turn, "nothing could be promised to it in time");
+        let why = with_last_try(turn, "timed out reserving the targets");
         return turn.skip("NotReserved", &why);
     }
     if is_open {
@@ -46,20 +46,22 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     }
 }
 
-/// This, with what the last try met: the guard may refuse now what it let pass when that was only tried.
+/// Appends the error of the last attempt to a message. The validating webhook may deny a request
+/// that it allowed as a dry run.
 pub(super) fn with_last_try(turn: &Turn<'_>, what: &str) -> String {
     match &turn.seen.last_failure {
-        Some(why) => format!("{what}. The last try failed: {why}"),
+        Some(why) => format!("{what}; last attempt failed: {why}"),
         None => what.to_owned(),
     }
 }
 
-/// The backup may have taken long: what must hold is looked at once more, right before.
+/// Describes the first failing health check. Checked again right before injection, because the
+/// backup may have taken a long time.
 pub(super) fn unfit(turn: &Turn<'_>) -> Option<String> {
     amiss(turn).as_ref().map(phrase)
 }
 
-/// The first that does not hold of the database.
+/// Returns the first health check of the subject that does not pass.
 fn amiss(turn: &Turn<'_>) -> Option<Check> {
     let subject = turn.subject()?;
     let checks = super::preflight::of_subject(subject, turn);
@@ -73,7 +75,7 @@ fn phrase(check: &Check) -> String {
 fn choose(turn: &mut Turn<'_>, late: bool) {
     match &turn.seen.chosen {
         None => turn.wait(LOOK),
-        // One answer that was lost is no reason to leave out a whole drill.
+        // One lost response is no reason to skip the whole run.
         Some(Err(it)) if it.reason == Refusal::GuardUnavailable && !late => turn.wait(LOOK),
         Some(Err(refused)) => turn.skip(refused.reason.name(), &refused.message),
         Some(Ok(chosen)) => pin(turn, chosen),
@@ -90,7 +92,7 @@ fn pin(turn: &mut Turn<'_>, chosen: &Chosen) {
     });
     let pinned: Vec<PinnedPod> = pinned.collect();
     let names: Vec<&str> = pinned.iter().map(|it| it.name.as_str()).collect();
-    let message = format!("it would hit {}", names.join(", "));
+    let message = format!("selected targets: {}", names.join(", "));
     turn.next.pinned = Some(pinned);
     let members = turn.subject().map(|it| it.members.iter());
     turn.next.before = members
@@ -120,7 +122,7 @@ fn pin(turn: &mut Turn<'_>, chosen: &Chosen) {
 
 fn promise(turn: &mut Turn<'_>) {
     let Some(subject) = turn.subject() else {
-        // Who has just taken over does not see its members yet: that tells nothing of them.
+        // A new leader cannot see the members yet, which says nothing about their state.
         return turn.wait(LOOK);
     };
     if let Some(drift) = drift(turn, subject) {
@@ -130,7 +132,9 @@ fn promise(turn: &mut Turn<'_>) {
         Promise::Held => {
             let by = turn.now.saturating_add(turn.plan.create_within);
             turn.next.inject_by = by.ok().map(Moment);
-            turn.enter(PhaseWord::Injecting, "promised to it");
+            let names: Vec<&str> = targets(turn).map(|it| it.name.as_str()).collect();
+            let message = format!("reserved {}", names.join(", "));
+            turn.enter(PhaseWord::Injecting, &message);
         }
         Promise::Refused(why) => turn.skip("WouldBreach", why),
         Promise::None => {

@@ -1,5 +1,5 @@
-//! The fault is ended and everything is put back. There is no other way out of a run that may have injected
-//! anything, and it is left only when nothing of the fault is there any more.
+//! The `Reverting` phase: ends the fault and reverts all changes. Every run that may have injected
+//! anything passes through it, and leaves it only when nothing of the fault remains.
 
 use std::time::Duration;
 
@@ -13,26 +13,25 @@ use crate::run::spec::recovery::RecoveryStatus;
 use crate::run::spec::sanctioned::ClockWord;
 use crate::run::spec::status::{ChaosObject, PhaseWord, RevertStatus};
 
-/// How often it is looked at.
 const LOOK: Duration = Duration::from_secs(2);
 
-/// How long a chaos object may take to stop before it is deleted.
+/// Time that a chaos object is given to stop before it is deleted.
 const STOPPING: Duration = Duration::from_secs(30);
 
-/// Something of a run cannot be removed.
+/// Reason used when something that a run created cannot be removed.
 pub(super) const CLEANUP_STUCK: &str = "CleanupStuck";
 
-/// What people are told of a fault that does not end.
+/// Reason and message of the Event for a fault that does not end.
 const STUCK: (&str, &str) = (
     CLEANUP_STUCK,
-    "the fault does not end; what is promised to the run is kept",
+    "failed to end the fault; the run keeps its reservations",
 );
 
 pub(super) fn step(turn: &mut Turn<'_>) {
     let Some(revert) = turn.run.status.revert.clone() else {
         return;
     };
-    // What is asked for first is done first, and the fault waits for nobody to be told of it.
+    // Effects run in order, so ending the fault comes first and does not wait for Events.
     let ended = is_ended(turn, &revert);
     turn.halt_where_grave(Some(&revert.reason));
     tell_again(turn, &revert);
@@ -41,7 +40,7 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     }
 }
 
-/// Whether nothing of the fault is left; else it is seen to.
+/// Requests the outstanding cleanup, and returns whether nothing of the fault remains.
 pub(super) fn is_ended(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
     let stopped = stop(turn, revert);
     let undone = put_back(turn);
@@ -54,7 +53,8 @@ pub(super) fn is_ended(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
     ended
 }
 
-/// Whoever stored why the fault is ended may have died before anybody was told.
+/// Emits the Events again, because the leader that stored the revert reason may have died before it
+/// emitted them.
 fn tell_again(turn: &mut Turn<'_>, revert: &RevertStatus) {
     if revert.reason != OVER {
         let message = turn.run.status.message.clone().unwrap_or_default();
@@ -65,7 +65,7 @@ fn tell_again(turn: &mut Turn<'_>, revert: &RevertStatus) {
     }
 }
 
-/// Whether nothing of the chaos object is in effect any more; else it is seen to.
+/// Stops the chaos object if necessary, and returns whether it is no longer in effect.
 pub(super) fn stop(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
     let Some(object) = turn.run.status.chaos_object.clone() else {
         return true;
@@ -73,7 +73,7 @@ pub(super) fn stop(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
     match &turn.seen.object {
         Sight::Blind(_) => false,
         Sight::Seen(None) => true,
-        // Whoever made that one has it judged and watched as everybody else's.
+        // An object created by someone else is judged and watched like any other chaos object.
         Sight::Seen(Some(it)) if turn.is_of_another(it) => true,
         Sight::Seen(Some(it)) if it.state.is_over() => true,
         Sight::Seen(Some(it)) => {
@@ -97,7 +97,8 @@ fn end(turn: &mut Turn<'_>, revert: &RevertStatus, object: ChaosObject, it: &Sig
     {
         next.deleted_at = Some(Moment(turn.now));
     }
-    // A tool that is away never lets go. Its victims took the fault with them when they are gone, if it was one of pods.
+    // A tool that is down never removes its finalizer. A pod-level fault is gone once its victims
+    // are.
     let gone = turn.plan.evidence == Evidence::Pods && are_gone(turn);
     let forced = it.deleting && revert.stuck_since.is_some() && gone;
     turn.ask(if forced {
@@ -107,7 +108,7 @@ fn end(turn: &mut Turn<'_>, revert: &RevertStatus, object: ChaosObject, it: &Sig
     });
 }
 
-/// Whether everything is as before; else it is put back.
+/// Requests the outstanding reverts of `status.undo`, and returns whether all are done.
 fn put_back(turn: &mut Turn<'_>) -> bool {
     let mut all = true;
     for (at, undo) in turn.run.status.undo.iter().enumerate() {
@@ -147,7 +148,7 @@ fn report_stuck(turn: &mut Turn<'_>, revert: &RevertStatus) {
     turn.tell_people(STUCK.0, STUCK.1);
 }
 
-/// Nothing is left of the fault, and recovery is awaited.
+/// Enters `Verifying` once nothing of the fault remains.
 pub(super) fn reverted(turn: &mut Turn<'_>) {
     if let Some(next) = turn.next.revert.as_mut() {
         next.reverted_at = Some(Moment(turn.now));
@@ -168,7 +169,7 @@ pub(super) fn reverted(turn: &mut Turn<'_>) {
         took: None,
         missing: Vec::new(),
     });
-    turn.enter(PhaseWord::Verifying, "nothing of the fault is left");
+    turn.enter(PhaseWord::Verifying, "fault reverted; waiting for recovery");
 }
 
 #[cfg(test)]
@@ -181,7 +182,7 @@ mod tests {
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 
-    /// How a fault is ended that somebody has ended so many seconds ago.
+    /// Returns the revert status of a run that a user aborted `ago` seconds ago.
     fn asked(ago: u64) -> RevertStatus {
         RevertStatus {
             reason: "UserAbort".to_owned(),
@@ -192,7 +193,7 @@ mod tests {
         }
     }
 
-    /// What is done with the chaos object of a fault whose victims are gone.
+    /// Returns the effects on the chaos object of a fault whose victims are gone.
     fn done(ago: u64, deleting: bool, stuck: bool) -> Vec<Effect> {
         let run = run(true, NOW);
         let mut seen = seen(Sight::Seen(true));
@@ -239,7 +240,7 @@ mod tests {
         let rows = [
             (Sight::Seen(false), true, vec![]),
             (Sight::Seen(true), false, vec![Effect::Sweep]),
-            (Sight::Blind("no answer".to_owned()), false, vec![]),
+            (Sight::Blind("request timed out".to_owned()), false, vec![]),
         ];
         for (leftovers, over, effects) in rows {
             let mut seen = seen(Sight::Seen(true));
@@ -266,7 +267,7 @@ mod tests {
     #[test]
     fn people_are_told_at_each_look_why_a_fault_is_ended_and_that_it_is_stuck() {
         let mut run = run(false, NOW);
-        run.status.message = Some("somebody ended it".to_owned());
+        run.status.message = Some("aborted by a user".to_owned());
         let seen = seen(Sight::Seen(true));
         let told = |revert: &RevertStatus| {
             let mut turn = Turn::new(&run, &seen, NOW);
@@ -278,7 +279,7 @@ mod tests {
             message: message.to_owned(),
         };
         let mut revert = asked(0);
-        let why = tell(("UserAbort", "somebody ended it"));
+        let why = tell(("UserAbort", "aborted by a user"));
         assert_eq!(told(&revert), std::slice::from_ref(&why));
         revert.stuck_since = Some(Moment(NOW));
         assert_eq!(told(&revert), [why, tell(STUCK)]);

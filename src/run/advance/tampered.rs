@@ -1,4 +1,5 @@
-//! A status that no run can have: somebody has edited it. What may be in effect is ended all the same.
+//! Repairs a status that the state machine cannot have produced, because it was edited externally.
+//! Any fault that may be in effect is still reverted.
 
 use std::time::Duration;
 
@@ -9,7 +10,7 @@ use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
 
 const REASON: &str = "StatusTampered";
 
-/// Mends a status that no run can have; whether it had to.
+/// Repairs an inconsistent status, and returns whether it had to.
 pub(super) fn mend(turn: &mut Turn<'_>) -> bool {
     let Some(wrong) = wrong(&turn.run.status) else {
         return false;
@@ -31,8 +32,11 @@ pub(super) fn mend(turn: &mut Turn<'_>) -> bool {
     true
 }
 
-/// Awaits recovery anew. That nothing of the fault is left may be as wrong as the rest, and a run only goes forward: so what
-/// is left is ended here. Until then it does not say from when recovery is counted, and comes here again.
+/// Restarts the wait for recovery.
+///
+/// The record that the fault was reverted may be as wrong as the rest, and phases only move
+/// forward, so any remains of the fault are ended here. Until then `status.recovery` stays unset,
+/// which brings the next step back to this function.
 fn verify_anew(turn: &mut Turn<'_>, wrong: &str) {
     let begun = turn.run.status.revert.as_ref();
     if begun.is_none_or(|it| it.reason != REASON) {
@@ -49,7 +53,7 @@ fn verify_anew(turn: &mut Turn<'_>, wrong: &str) {
     }
 }
 
-/// Whether something was injected, whatever its phase says.
+/// Whether anything was injected, regardless of the recorded phase.
 fn may_be_live(turn: &Turn<'_>) -> bool {
     let status = &turn.run.status;
     let made = status.chaos_object.as_ref();
@@ -58,8 +62,8 @@ fn may_be_live(turn: &Turn<'_>) -> bool {
     status.injected_at.is_some() || made || seen.is_some_and(|it| it.own)
 }
 
-/// What is missing that its phase needs. What mending does not bring back is not asked for afterwards, or the run would go
-/// no further.
+/// Describes what the status lacks for its phase. Fields that a repair does not restore are not
+/// required in later phases, or the run would be stuck.
 fn wrong(status: &ExperimentRunStatus) -> Option<&'static str> {
     let needs = |from: PhaseWord, there: bool| status.phase < from || there;
     let live = status.phase < PhaseWord::Closing;
@@ -69,36 +73,36 @@ fn wrong(status: &ExperimentRunStatus) -> Option<&'static str> {
     let rows = [
         (
             !early && !set_back,
-            "it has been further than it says it is",
+            "status has fields of a later phase than status.phase",
         ),
         (
             needs(PhaseWord::Preflight, status.since.is_some()),
-            "it does not say since when it is where it is",
+            "status.since is missing",
         ),
         (
             !hurting || status.pinned.is_some(),
-            "it names no pods that it may hit",
+            "status.pinned is missing",
         ),
         (
             !hurting || status.inject_by.is_some(),
-            "it does not say by when it is injected",
+            "status.injectBy is missing",
         ),
         (
             status.phase != PhaseWord::Active
                 || (status.injected_at.is_some() && status.fault_ends_at.is_some()),
-            "it does not say when it was injected, or until when",
+            "status.injectedAt or status.faultEndsAt is missing",
         ),
         (
             !live || needs(PhaseWord::Reverting, status.revert.is_some()),
-            "it does not say why it is ended",
+            "status.revert is missing",
         ),
         (
             status.phase != PhaseWord::Verifying || status.recovery.is_some(),
-            "it does not say from when recovery is counted",
+            "status.recovery is missing",
         ),
         (
             needs(PhaseWord::Closing, status.outcome.is_some()),
-            "it does not say how it ended",
+            "status.outcome is missing",
         ),
     ];
     rows.iter()
@@ -141,8 +145,8 @@ mod tests {
             phase: PhaseWord::Active,
             ..injected.clone()
         };
-        let further = "it has been further than it says it is";
-        let until = "it does not say when it was injected, or until when";
+        let further = "status has fields of a later phase than status.phase";
+        let until = "status.injectedAt or status.faultEndsAt is missing";
         let found = [pinned, injected, endless].map(|it| wrong(&it));
         assert_eq!(found, [further, further, until].map(Some));
     }

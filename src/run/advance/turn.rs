@@ -1,4 +1,5 @@
-//! One step in the making: what is seen, and what the next status is so far.
+//! [`Transition`], the builder of one [`Step`]: it holds the observations and accumulates the next
+//! status and the effects.
 
 use std::time::Duration;
 
@@ -17,16 +18,17 @@ use crate::run::spec::status::{
 };
 use crate::run::state::{Run, due};
 
-/// How much of a timeline is kept: its beginning and its end tell what happened.
+/// Maximum number of timeline entries. The middle is dropped first, since the start and the end
+/// explain what happened.
 const TIMELINE: usize = 64;
 
-/// How much is told of why somebody ended a run. It stands in the status more than once.
+/// Maximum length of a user's abort reason, which appears in the status more than once.
 const LONGEST_REASON: usize = 256;
 
-/// What shows that the data of a database is not safe.
+/// Reasons that show that a database's data is at risk.
 const GRAVE: [&str; 2] = ["DataInconsistency", SPLIT_BRAIN];
 
-/// The end of a fault that nobody had to end.
+/// Revert reason of a fault that ran to completion.
 pub(crate) const OVER: &str = "DurationOver";
 
 pub(super) struct Turn<'a> {
@@ -68,30 +70,30 @@ impl<'a> Turn<'a> {
         }
     }
 
-    /// Asks for something to be done once the status is stored.
+    /// Requests an effect, to be executed after the status is stored.
     pub(super) fn ask(&mut self, effect: Effect) {
         self.effects.push(effect);
     }
 
-    /// Has people told once the status is stored.
+    /// Requests an Event, to be emitted after the status is stored.
     pub(super) fn tell_people(&mut self, reason: &str, message: &str) {
         let (reason, message) = (reason.to_owned(), message.to_owned());
         self.ask(Effect::Tell { reason, message });
     }
 
-    /// Looks again after this long.
+    /// Requeues the run after at most `wait`.
     pub(super) fn wait(&mut self, wait: Duration) {
         self.wait = Some(self.wait.map_or(wait, |other| other.min(wait)));
     }
 
-    /// Goes on to another phase. What is asked for there is asked for once that is stored.
+    /// Enters another phase. Its effects are requested only after this status is stored.
     pub(super) fn enter(&mut self, phase: PhaseWord, what: &str) {
         self.tell(what);
         self.next.phase = phase;
         self.next.since = Some(Moment(self.now));
     }
 
-    /// Notes down what happened.
+    /// Appends an entry to the timeline.
     pub(super) fn tell(&mut self, what: &str) {
         if self.next.timeline.len() >= TIMELINE {
             self.next.timeline.remove(TIMELINE / 2);
@@ -103,12 +105,12 @@ impl<'a> Turn<'a> {
         });
     }
 
-    /// Ends a run of which nothing was injected.
+    /// Ends a run that has injected nothing.
     pub(super) fn skip(&mut self, reason: &str, message: &str) {
         self.close(OutcomeWord::Skipped, reason, message);
     }
 
-    /// Goes on to give everything back, with how it ended.
+    /// Records the outcome and enters `Closing`.
     pub(super) fn close(&mut self, outcome: OutcomeWord, reason: &str, message: &str) {
         self.next.outcome = Some(outcome);
         self.next.reason = Some(reason.to_owned());
@@ -116,7 +118,7 @@ impl<'a> Turn<'a> {
         self.enter(PhaseWord::Closing, &format!("{reason}: {message}"));
     }
 
-    /// Ends the fault.
+    /// Enters `Reverting` to end the fault.
     pub(super) fn revert(&mut self, reason: &str, message: &str) {
         self.next.revert = Some(RevertStatus {
             reason: reason.to_owned(),
@@ -132,7 +134,8 @@ impl<'a> Turn<'a> {
         self.enter(PhaseWord::Reverting, &format!("{reason}: {message}"));
     }
 
-    /// How long after the injection another member than before takes the writes, where it is told who does.
+    /// Returns the seconds since injection if a different member is now the only primary. Requires
+    /// roles to be reported.
     fn role_changed(&self, subject: &Subject) -> Option<f64> {
         let injected = self.run.status.injected_at?;
         let before = only(self.run.status.before.iter().filter(|it| it.primary))?;
@@ -142,14 +145,14 @@ impl<'a> Turn<'a> {
         moved.then(|| self.since(Some(injected.0)).as_secs_f64())
     }
 
-    /// How many ready members take writes; none where nothing has ever told. Of a database that told of one before it was
-    /// hurt, and now of nobody, nobody does.
+    /// Returns the number of ready, writable members, or `None` if roles were never reported. A
+    /// database that reported a primary before the fault and reports none now has zero.
     pub(super) fn writers(&self, subject: &Subject) -> Option<usize> {
         let told = self.run.status.primary_told;
         subject.writers().or(told.then_some(0))
     }
 
-    /// Takes note of the worst that this look shows, and of members that were seen to write at once.
+    /// Updates `status.worst` from this observation. `split` counts one more split brain.
     pub(super) fn note_worst(&mut self, split: bool) {
         let Some(subject) = self.subject() else {
             return;
@@ -171,8 +174,8 @@ impl<'a> Turn<'a> {
         self.next.worst = (worst != WorstStatus::default()).then_some(worst);
     }
 
-    /// Takes note of instances that took the place of pinned pods. Which pod was replaced more than once, if one was:
-    /// its tool, or somebody, has hit again.
+    /// Records the pods that replaced pinned pods. Returns the name of a pod that was replaced more
+    /// than once, which means that the tool or something else hit it again.
     pub(super) fn hit_again(&mut self) -> Option<String> {
         let subject = self.subject()?;
         let watch = self.next.watch.as_mut()?;
@@ -194,8 +197,9 @@ impl<'a> Turn<'a> {
         names.iter().copied().find(again).map(str::to_owned)
     }
 
-    /// Has every experiment on the database stopped where this one has shown that its data is not safe, until
-    /// somebody has looked. Another stop may be in force, and be released for reasons of its own.
+    /// Halts all experiments on the database, until a person has investigated, if `reason` shows
+    /// that its data is at risk. This is done even if another stop is in force, since that one may
+    /// be released for unrelated reasons.
     pub(super) fn halt_where_grave(&mut self, reason: Option<&str>) {
         if let Some(reason) = reason.filter(|it| GRAVE.contains(it)) {
             let reason = format!("{reason} in run {}", self.run.name);
@@ -203,12 +207,12 @@ impl<'a> Turn<'a> {
         }
     }
 
-    /// How long this phase has taken.
+    /// Returns the time spent in the current phase.
     pub(super) fn elapsed(&self) -> Duration {
         self.since(self.run.status.since.map(|it| it.0))
     }
 
-    /// How long ago that was; a long time where it is not known.
+    /// Returns the time since a timestamp, or `Duration::MAX` if it is unknown.
     pub(super) fn since(&self, instant: Option<Timestamp>) -> Duration {
         let Some(instant) = instant else {
             return Duration::MAX;
@@ -217,31 +221,34 @@ impl<'a> Turn<'a> {
         Duration::try_from(self.now.duration_since(instant)).unwrap_or(Duration::ZERO)
     }
 
-    /// How far from now that is, before or after; a long time where it is not known.
+    /// Returns the absolute distance between now and a timestamp, or `Duration::MAX` if it is
+    /// unknown.
     pub(super) fn apart(&self, instant: Option<Timestamp>) -> Duration {
         let apart = instant.map(|it| self.now.duration_since(it).unsigned_abs());
         apart.unwrap_or(Duration::MAX)
     }
 
-    /// The database or workload, if it can be seen.
+    /// Returns the database or workload, if it was observed.
     pub(super) fn subject(&self) -> Option<&'a Subject> {
         self.seen.subject.seen()
     }
 
-    /// Whether a chaos object is somebody else's. What the run has made stays its own, whatever is taken off it later.
+    /// Whether a chaos object belongs to someone else. An object that the run created stays its own
+    /// even if its label or fence is removed later.
     pub(super) fn is_of_another(&self, it: &Sighting) -> bool {
         let made = self.run.status.chaos_object.as_ref();
         let recorded = made.and_then(|made| made.uid.as_ref());
         !it.own && recorded != Some(&it.uid)
     }
 
-    /// Whether a pod was seen to be hit before.
+    /// Whether a pod was already recorded as hit.
     pub(super) fn was_hit(&self, name: &str) -> bool {
         let watch = self.run.status.watch.as_ref();
         watch.is_some_and(|watch| watch.hit.iter().any(|it| it == name))
     }
 
-    /// Ends it where somebody says so who may, in a phase in which that means something; whether it did.
+    /// Skips or reverts the run if there is a reason to abort it and it is not yet reverting.
+    /// Returns whether it did.
     pub(super) fn end_where_told(&mut self) -> bool {
         let phase = self.run.status.phase;
         if phase >= PhaseWord::Reverting {
@@ -258,7 +265,7 @@ impl<'a> Turn<'a> {
         true
     }
 
-    /// Why it is to end whatever else is seen.
+    /// Returns the reason and message of an abort that applies regardless of other observations.
     fn ending(&self) -> Option<(&'static str, String)> {
         let closed = self.seen.closed.as_ref();
         let starting = self.run.status.phase < PhaseWord::Injecting;
@@ -271,33 +278,33 @@ impl<'a> Turn<'a> {
         if self.run.spec.abort {
             return Some(("UserAbort", self.ended_by_hand()));
         }
-        // Before its fault a check says so, and it is skipped.
+        // Before injection a check reports this, and the run is skipped.
         if let (Some(why), false) = (&self.run.unreadable, starting) {
-            let ended = "its fault was ended, because its experiment cannot be read any more";
+            let ended = "the fault was aborted because its experiment is no longer valid";
             return Some(("ExperimentUnreadable", format!("{ended}: {why}")));
         }
         if let (Some(why), false) = (&self.seen.forbidden, starting) {
             return Some(("PolicyChanged", why.clone()));
         }
-        let late = "nobody has taken it on for so long that its fault would come too late";
+        let late = "the run was not reconciled for so long that its fault would start too late";
         closed
             .filter(|window| starting || window.halts)
             .map(|window| ("Blackout", window.why.clone()))
             .or_else(|| self.is_overdue().then(|| ("TooLate", late.to_owned())))
     }
 
-    /// That somebody ended it, and why where they said so.
+    /// Returns the message for an abort by a user, with the reason if one was given.
     fn ended_by_hand(&self) -> String {
         let reason = self.run.stop_reason.as_deref().unwrap_or_default();
         let reason: String = reason.chars().take(LONGEST_REASON).collect();
         match reason.trim() {
-            "" => "somebody ended it".to_owned(),
-            reason => format!("somebody ended it: {}", on_one_line(reason)),
+            "" => "aborted by a user".to_owned(),
+            reason => format!("aborted by a user: {}", on_one_line(reason)),
         }
     }
 
-    /// Whether its fault would come long after it was to. Who comes back after hours finds all as good as it was then, and
-    /// nobody who expects it.
+    /// Whether the fault would start long after it was due. A controller that returns after hours
+    /// would find all checks still passing, and inject a fault that no one expects.
     fn is_overdue(&self) -> bool {
         let before = PhaseWord::Preflight..PhaseWord::Injecting;
         let due = due(&self.run.spec, self.run.created);
@@ -305,7 +312,7 @@ impl<'a> Turn<'a> {
     }
 }
 
-/// The one item that there is.
+/// Returns the item if there is exactly one.
 fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     let first = items.next()?;
     items.next().is_none().then_some(first)

@@ -1,5 +1,5 @@
-//! Recovery is awaited and measured: between the last look at which something was missing, and the first from
-//! which on nothing was.
+//! The `Verifying` phase: waits for recovery and measures it. Recovery happened between the last
+//! failing sample and the first sample from which all checks kept passing.
 
 use std::time::Duration;
 
@@ -19,11 +19,11 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     };
     let mut missing = missing(turn);
     if goes_on(turn) {
-        let again = "its fault is in effect again".to_owned();
+        let again = "the fault is in effect again".to_owned();
         missing.get_or_insert_default().push(again);
     }
     turn.hit_again();
-    // At two looks in a row it is no change of the primary that is seen half way.
+    // Two consecutive samples rule out a failover that was observed halfway.
     let split = |list: &[String]| list.iter().any(|it| it.starts_with(SPLIT_BRAIN));
     let again = split(&before.missing) && missing.as_deref().is_some_and(split);
     turn.note_worst(again && !was_split(turn));
@@ -36,7 +36,8 @@ pub(super) fn step(turn: &mut Turn<'_>) {
         .is_some_and(|good| turn.since(Some(good.0)) >= turn.plan.stable_after);
     let good_by = recovery.first_good.map_or(turn.now, |good| good.0);
     let late = good_by > recovery.deadline.0;
-    // Who cannot look cannot tell that it is late; that ends as long again after the deadline.
+    // Without observations the run cannot know that recovery is late. It gives up one more recovery
+    // period after the deadline.
     let given_up = turn.since(Some(recovery.deadline.0)) > turn.plan.recovery;
     let blind = recovery.last_sample != Some(Moment(turn.now));
     turn.next.recovery = Some(recovery);
@@ -49,52 +50,54 @@ pub(super) fn step(turn: &mut Turn<'_>) {
     }
 }
 
-/// Whether the fault is in effect again, which is then ended once more: a tool goes on with what it was told to end when
-/// somebody resumes it, or applies the object as it was.
+/// Returns whether the fault is in effect again, and if so stops it once more. A tool resumes a
+/// stopped fault when someone unpauses the object or reapplies its original manifest.
 fn goes_on(turn: &mut Turn<'_>) -> bool {
     let is_seen = turn.seen.object.seen().is_some();
     let revert = turn.run.status.revert.clone().filter(|_| is_seen);
     revert.is_some_and(|revert| !reverting::stop(turn, &revert))
 }
 
-/// Whether more than one member was seen to take writes.
+/// Whether a split brain was recorded.
 fn was_split(turn: &Turn<'_>) -> bool {
     let worst = turn.next.worst.as_ref();
     worst.and_then(|it| it.split_brains).unwrap_or(0) > 0
 }
 
-/// What else than its fault happened to the database, although it has recovered: for machines and for people.
+/// Returns the reason and message of anything, other than the fault, that happened to the database
+/// even though it recovered.
 fn marred(turn: &mut Turn<'_>) -> Option<(&'static str, String)> {
     if let Some(name) = turn.hit_again() {
         return Some((EXCESS, format!("{name} was replaced more than once")));
     }
     let before = turn.run.status.generation?;
     let now = turn.subject()?.generation?;
-    let changed = format!("its spec was changed while it ran (generation {before}, now {now})");
+    let changed =
+        format!("the target's spec changed during the run (generation {before}, now {now})");
     (now != before).then_some(("InvariantChanged", changed))
 }
 
-/// What is missing; none when that cannot be told.
+/// Returns the checks and probes that do not pass yet, or `None` if that is unknown.
 fn missing(turn: &Turn<'_>) -> Option<Vec<String>> {
     let subject = turn.subject()?;
     let checks = of_subject(subject, turn).into_iter();
-    // That its operator is at work is how it recovers.
+    // A busy operator is a normal part of recovery.
     let awaited = checks.filter(|it| it.name != BUSY && it.result != ResultWord::Good);
     let probes = turn.seen.probes.iter();
     let silent = probes.clone().any(|it| it.result == ResultWord::Unknown);
     let failed = probes
-        // One that is no breach yet is no success either.
+        // A probe that is not yet breached has not succeeded either.
         .filter(|it| matches!(it.result, ResultWord::Bad | ResultWord::Waiting))
         .map(|it| format!("{}: {}", it.name, it.seen));
     let missing: Vec<String> = awaited
         .map(|it| format!("{}: {}", it.name, it.seen))
         .chain(failed)
         .collect();
-    // A probe that says nothing tells no recovery, but what else is missing is missing.
+    // A probe without a result cannot confirm recovery, but other failures still count.
     (!silent || !missing.is_empty()).then_some(missing)
 }
 
-/// What is known after a look.
+/// Returns the recovery status updated with one sample.
 fn looked(turn: &Turn<'_>, before: &RecoveryStatus, missing: Vec<String>) -> RecoveryStatus {
     let now = Moment(turn.now);
     let begun = turn.run.status.since.map(|it| it.0);
@@ -109,7 +112,8 @@ fn looked(turn: &Turn<'_>, before: &RecoveryStatus, missing: Vec<String>) -> Rec
         ..before.clone()
     };
     if after.missing.is_empty() {
-        // After the clock was set back it would seem to be well for no time at all, until that has caught up.
+        // If the clock was set back, the healthy period would count as zero until the clock caught
+        // up.
         after.first_good = Some(before.first_good.map_or(now, |good| good.min(now)));
     } else {
         after.last_bad = Some(now);
@@ -120,7 +124,8 @@ fn looked(turn: &Turn<'_>, before: &RecoveryStatus, missing: Vec<String>) -> Rec
     after
 }
 
-/// It was over after the last look at which something was missing, and by the first at which nothing was.
+/// Returns the bounds of the recovery time: after the last failing sample, and no later than the
+/// first passing one.
 fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     let start = recovery.clock_start.0;
     let after = |instant: Timestamp| {
@@ -135,7 +140,7 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     }
 }
 
-/// The outcome of a run whose fault was ended for this reason, before its time.
+/// Returns the outcome of a run whose fault was ended early for this reason.
 fn early(reason: &str) -> OutcomeWord {
     match reason {
         "InjectionUnconfirmed" => OutcomeWord::Inconclusive,
@@ -144,7 +149,7 @@ fn early(reason: &str) -> OutcomeWord {
     }
 }
 
-/// How it ends.
+/// Determines the outcome and closes the run.
 fn conclude(turn: &mut Turn<'_>, recovered: bool) {
     let revert = turn.run.status.revert.as_ref();
     let ended = revert.map_or(OVER, |it| it.reason.as_str()).to_owned();
@@ -156,7 +161,7 @@ fn conclude(turn: &mut Turn<'_>, recovered: bool) {
     let after = if recovered {
         format!("recovered in {took}")
     } else {
-        format!("not recovered in time: {missing}")
+        format!("did not recover in time: {missing}")
     };
     let data = turn.seen.probes.iter().find_map(|it| it.data.clone());
     let blind = recovery.and_then(|it| it.last_sample) != Some(Moment(turn.now));
@@ -166,7 +171,7 @@ fn conclude(turn: &mut Turn<'_>, recovered: bool) {
     match (data, ended.as_str()) {
         (Some(wrong), _) => turn.close(OutcomeWord::Failed, "DataInconsistency", &wrong),
         (None, _) if was_split(turn) => {
-            let message = format!("more than one member took writes; {after}");
+            let message = format!("more than one member accepted writes; {after}");
             turn.close(OutcomeWord::Failed, SPLIT_BRAIN, &message);
         }
         (None, reason) if reason != OVER => {
@@ -174,7 +179,7 @@ fn conclude(turn: &mut Turn<'_>, recovered: bool) {
             turn.close(early(reason), reason, &format!("{why}; {after}"));
         }
         (None, _) if gap.is_some() || blind => {
-            let message = "nothing could be seen for too long while it recovered";
+            let message = "the target could not be observed for too long during recovery";
             turn.close(OutcomeWord::Inconclusive, "ObservationGap", message);
         }
         (None, _) if !recovered => {
@@ -189,7 +194,7 @@ fn conclude(turn: &mut Turn<'_>, recovered: bool) {
     }
 }
 
-/// The share of what was looked at that was good.
+/// Sets the score: the percentage of checks that passed.
 fn score(turn: &mut Turn<'_>, recovered: bool, undisturbed: bool, intact: bool) {
     let checks = turn
         .next
@@ -219,7 +224,7 @@ mod tests {
         Moment(NOW - Duration::from_secs(seconds))
     }
 
-    /// A recovery at which nobody has looked yet, and which has to be over by then.
+    /// Returns a recovery status with this deadline and no samples.
     fn awaited(deadline: Moment) -> RecoveryStatus {
         RecoveryStatus {
             clock_start: Moment(NOW),
@@ -234,7 +239,7 @@ mod tests {
         }
     }
 
-    /// Why a run ends that has to have recovered by then, if it ends at this look.
+    /// Runs one step with this recovery deadline, and returns the reason if the run ends.
     fn ended(run: &mut Run, seen: &Observed, deadline: Moment) -> Option<String> {
         run.status.recovery = Some(awaited(deadline));
         let mut turn = Turn::new(run, seen, NOW);
@@ -256,7 +261,7 @@ mod tests {
     fn who_cannot_look_gives_up_as_long_again_after_the_deadline() {
         let mut run = run(false, NOW);
         let mut seen = seen(Sight::Seen(false));
-        seen.subject = Sight::Blind("no answer".to_owned());
+        seen.subject = Sight::Blind("request timed out".to_owned());
         let reasons = [120, 121].map(|late| ended(&mut run, &seen, ago(late)));
         assert_eq!(reasons, [None, Some("ObservationGap".to_owned())]);
     }
@@ -274,8 +279,8 @@ mod tests {
             };
             subject.members.push(other);
         }
-        let split = || vec![format!("{SPLIT_BRAIN}: 2 members take writes")];
-        // What was missing at the last look, how many were counted, and how many are then.
+        let split = || vec![format!("{SPLIT_BRAIN}: members that accept writes: 2")];
+        // Failing checks of the previous sample, split brains counted before, and after.
         let rows = [(Vec::new(), 0, 0), (split(), 0, 1), (split(), 1, 1)];
         for (missing, before, after) in rows {
             run.status.recovery = Some(RecoveryStatus {

@@ -1,10 +1,10 @@
-//! From a scenario to the sanctioned experiment that exercises it.
+//! Converts a scenario to the sanctioned experiment that exercises it.
 
 use serde_json::{Value, json};
 
 use super::{SCENARIO, Scenario};
 
-/// What teams call the faults of Litmus, and what its hub calls them.
+/// Common names of Litmus faults, mapped to their names in the Litmus hub.
 const ALIASES: [(&str, &str); 8] = [
     ("network-partition", "pod-network-partition"),
     ("network-latency", "pod-network-latency"),
@@ -16,21 +16,21 @@ const ALIASES: [(&str, &str); 8] = [
     ("pod-memory-stress", "pod-memory-hog"),
 ];
 
-/// How people say that nothing may be lost, in lower case.
+/// Lower-case phrases that mean that no data loss is acceptable.
 const NOTHING: [&str; 5] = ["none", "zero", "no loss", "no data loss", "nothing"];
 
-/// Where databases take writes: their kind, the protocol, what follows their name in that of the Service, and the
-/// database of a probe.
+/// Write endpoints of databases: kind, protocol, suffix of the Service name, and the database that
+/// probes use.
 const WRITES: [(&str, &str, &str, &str); 2] = [
     ("PerconaXtraDBCluster", "MySQL", "-haproxy", "firebreak"),
     ("Cluster", "PostgreSQL", "-rw", "app"),
 ];
 
-/// The Secret of the probes, as in the library of experiments.
+/// Name of the Secret with the probes' credentials, the same as in the experiment library.
 pub const LOGIN: &str = "firebreak-probe";
 
 impl Scenario {
-    /// Whether nothing may be lost in it.
+    /// Whether the scenario allows no data loss.
     #[must_use]
     pub fn keeps_data(&self) -> bool {
         let text = self.text("expected_data_loss").unwrap_or_default();
@@ -38,8 +38,9 @@ impl Scenario {
         text == "0" || NOTHING.iter().any(|it| text.starts_with(it))
     }
 
-    /// The sanctioned experiment that exercises it: an engine of Litmus, aimed at a database or workload of a
-    /// namespace. `subject` is `("database" or "workload", kind, name)`.
+    /// Builds the sanctioned experiment that exercises the scenario: a Litmus ChaosEngine aimed at
+    /// a database or workload in `namespace`. The tuple is
+    /// `("database" or "workload", kind, name)`.
     #[must_use]
     pub fn experiment(&self, namespace: &str, (key, kind, name): (&str, &str, &str)) -> Value {
         let text = |name: &str| self.text(name).unwrap_or_default();
@@ -93,7 +94,7 @@ impl Scenario {
             },
         });
         if let Some(sql) = writes((kind, name), namespace).filter(|_| self.keeps_data()) {
-            // Whoever cannot log in is to find out before anything is hurt.
+            // Detect bad credentials before any fault is injected.
             let login = json!([{"name": "login", "sql": sql}]);
             let mut sql = sql;
             sql["mode"] = json!("WriteThenRead");
@@ -105,7 +106,8 @@ impl Scenario {
         experiment
     }
 
-    /// The texts of a field: of a list each, of a text what stands between commas.
+    /// Returns the items of a field: the elements of a list, or the comma-separated parts of a
+    /// string.
     #[must_use]
     pub fn words(&self, name: &str) -> Vec<&str> {
         let words: Vec<&str> = match self.said.get(name) {
@@ -117,7 +119,7 @@ impl Scenario {
         words.filter(|it| !it.is_empty()).collect()
     }
 
-    /// Its name as that of an object; empty where nothing of it can stand in one.
+    /// Returns the name as a Kubernetes object name; empty if it has no valid characters.
     pub(super) fn object_name(&self) -> String {
         let plain = |it: &char| it.is_ascii_lowercase() || it.is_ascii_digit() || *it == '-';
         let name = self.slug.replace('_', "-");
@@ -126,7 +128,8 @@ impl Scenario {
     }
 }
 
-/// A session with a database where it takes writes; nothing where that is not known of its kind.
+/// Returns the SQL probe settings for a database's write endpoint, or `None` if the kind is not
+/// supported.
 fn writes((kind, name): (&str, &str), namespace: &str) -> Option<Value> {
     let kind = kind.split('.').next().unwrap_or_default();
     let row = WRITES.iter().find(|(it, ..)| *it == kind)?;

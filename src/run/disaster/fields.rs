@@ -1,8 +1,8 @@
-//! The fields of a scenario, and what each may hold.
+//! The fields of a scenario and their types.
 
 use serde_json::Value;
 
-/// What a field may hold.
+/// Type of a scenario field.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Holds {
     Text,
@@ -13,7 +13,7 @@ pub(super) enum Holds {
     Count,
 }
 
-/// The fields of every scenario.
+/// Fields required in every scenario.
 pub(super) const ALWAYS: [(&str, Holds); 15] = [
     ("scenario", Holds::Text),
     ("primary_recovery_method", Holds::Text),
@@ -35,7 +35,7 @@ pub(super) const ALWAYS: [(&str, Holds); 15] = [
     ("test_description", Holds::Text),
 ];
 
-/// The fields of those that are automated.
+/// Additional fields required in automated scenarios.
 pub(super) const AUTOMATED: [(&str, Holds); 8] = [
     ("chaos_type", Holds::Text),
     ("target_label", Holds::Text),
@@ -56,16 +56,16 @@ pub(super) const AUTOMATED: [(&str, Holds); 8] = [
 ];
 
 impl Holds {
-    /// What is wrong with a value.
+    /// Returns an error message if `value` does not have this type.
     pub(super) fn refuses(self, value: &Value) -> Option<String> {
         let is_text = |value: &Value| value.as_str().is_some_and(|text| !text.trim().is_empty());
         let (fits, accepted) = match self {
-            Self::Text => (is_text(value), "a text".to_owned()),
+            Self::Text => (is_text(value), "a non-empty string".to_owned()),
             Self::Words => {
                 let list = value.as_array().is_some_and(|all| all.iter().all(is_text));
                 (
                     value.is_string() || list,
-                    "a text, or a list of texts".to_owned(),
+                    "a string or a list of strings".to_owned(),
                 )
             }
             Self::Truth => (value.is_boolean(), "true or false".to_owned()),
@@ -79,7 +79,7 @@ impl Holds {
             }
             Self::Count => (
                 value.as_u64().is_some_and(|it| it > 0),
-                "a whole number above zero".to_owned(),
+                "a positive integer".to_owned(),
             ),
         };
         (!fits).then(|| format!("{value}, expected {accepted}"))
@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn a_count_is_above_zero() {
         assert_eq!(Holds::Count.refuses(&json!(1)), None);
-        let told = "0, expected a whole number above zero";
+        let told = "0, expected a positive integer";
         assert_eq!(Holds::Count.refuses(&json!(0)).as_deref(), Some(told));
     }
 }

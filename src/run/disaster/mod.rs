@@ -1,8 +1,8 @@
-//! Lists of disaster-recovery scenarios as teams keep them beside their tests, in JSON: held against their own
-//! rules, and read into sanctioned experiments.
+//! Validates JSON lists of disaster-recovery scenarios, as teams keep them alongside their tests,
+//! and converts them to sanctioned experiments.
 //!
-//! A list is an array of maps, or a map that holds one. Texts are free but where they are named here; what is
-//! not automated says why.
+//! A list is an array of objects, or an object that contains such an array. Strings are free-form
+//! unless this module lists their values. A scenario that is not automated states why.
 
 mod experiment;
 mod fields;
@@ -19,10 +19,11 @@ use crate::object::Object;
 pub use experiment::LOGIN;
 use fields::{ALWAYS, AUTOMATED, Holds};
 
-/// The annotation of an experiment with the scenario that it exercises.
+/// Annotation of an experiment that names the scenario it exercises.
 pub const SCENARIO: &str = "firebreak.dev/scenario";
 
-/// Where fields of a scenario end up in the experiment that is made of it; all others in the fault.
+/// Maps fields of the generated experiment to the scenario fields they come from. Errors in any
+/// other field are attributed to `chaos_type`.
 const WRITTEN: [(&str, &str); 4] = [
     ("applabel", "target_label"),
     ("appkind", "app_kind"),
@@ -30,56 +31,61 @@ const WRITTEN: [(&str, &str); 4] = [
     ("metadata", "scenario"),
 ];
 
-/// How bad a finding is.
+/// Severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// It breaks a rule.
+    /// The list violates a rule.
     Error,
-    /// It may be meant.
+    /// Suspicious, but possibly intended.
     Warning,
 }
 
-/// Something that is wrong with a list.
+/// A problem found in a scenario list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// How bad it is.
+    /// Severity of the problem.
     pub level: Level,
-    /// The field, such as `[3].poll_interval`.
+    /// Path of the field, such as `[3].poll_interval`.
     pub field: String,
-    /// What is wrong, and what would be accepted.
+    /// Description of the problem and of the accepted values.
     pub message: String,
 }
 
-/// A scenario.
+/// One disaster-recovery scenario.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scenario {
-    /// Its name as it is written.
+    /// Name as written in the list.
     pub name: String,
-    /// The name in lower case, with `_` between its words.
+    /// The name in lower case, with words joined by `_`.
     pub slug: String,
-    /// Whether it is automated.
+    /// Whether the scenario is automated.
     pub enabled: bool,
-    /// Where it stands, such as `[3]`.
+    /// Path of the scenario in the document, such as `[3]`.
     pub field: String,
-    /// All it says.
+    /// All fields of the scenario.
     pub said: BTreeMap<String, Value>,
 }
 
-/// What a list holds, and what is wrong with it.
+/// A parsed scenario list and its findings.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct List {
-    /// Its scenarios, in their order.
+    /// Scenarios, in document order.
     pub scenarios: Vec<Scenario>,
-    /// What is wrong, in the order of the list.
+    /// Findings, in document order.
     pub findings: Vec<Finding>,
 }
 
-/// Reads a list. `tests` are the names of the test files that there are, where they are to be held against it.
+/// Parses and validates a list. If `tests` is given, the list is also checked against these names
+/// of existing test files.
 #[must_use]
 pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> List {
     let mut list = List::default();
     let Some((path, items)) = items(document) else {
-        list.add(Level::Error, "", "no list of scenarios".to_owned());
+        list.add(
+            Level::Error,
+            "",
+            "expected an array of scenarios, or an object that contains one".to_owned(),
+        );
         return list;
     };
     for (at, item) in items.iter().enumerate() {
@@ -95,7 +101,7 @@ pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> List {
     list
 }
 
-/// The list, and where it stands.
+/// Returns the path and the items of the scenario array.
 fn items(document: &Value) -> Option<(String, &Vec<Value>)> {
     if let Some(items) = document.as_array() {
         return Some((String::new(), items));
@@ -104,7 +110,7 @@ fn items(document: &Value) -> Option<(String, &Vec<Value>)> {
     lists.find_map(|(key, value)| Some((key.clone(), value.as_array()?)))
 }
 
-/// A name in lower case, its words joined; what is no letter, digit or space vanishes.
+/// Converts a name to lower case and joins its words with `_`. Other punctuation is dropped.
 #[must_use]
 pub fn slug(name: &str) -> String {
     let mut slug = String::new();
@@ -131,7 +137,7 @@ impl List {
 
     fn scenario(&mut self, field: String, item: &Value) {
         let Some(map) = item.as_object() else {
-            return self.add(Level::Error, &field, "no map".to_owned());
+            return self.add(Level::Error, &field, "expected an object".to_owned());
         };
         let enabled = map
             .get("test_enabled")
@@ -141,7 +147,7 @@ impl List {
         for (name, holds) in ALWAYS.iter().chain(automated) {
             let place = format!("{field}.{name}");
             match map.get(*name) {
-                None => self.add(Level::Error, &place, "absent, and required".to_owned()),
+                None => self.add(Level::Error, &place, "required field is missing".to_owned()),
                 Some(value) => {
                     if let Some(wrong) = holds.refuses(value) {
                         self.add(Level::Error, &place, wrong);
@@ -157,7 +163,7 @@ impl List {
         };
         for key in map.keys().filter(|key| !known(key)) {
             let place = format!("{field}.{key}");
-            self.add(Level::Warning, &place, "no field that is known".to_owned());
+            self.add(Level::Warning, &place, "unknown field".to_owned());
         }
         let name = map
             .get("scenario")
@@ -177,7 +183,7 @@ impl List {
         self.scenarios.push(scenario);
     }
 
-    /// What the fields of a scenario say of each other.
+    /// Checks that the fields of a scenario are consistent with each other.
     fn consistent(&mut self, it: &Scenario) {
         let place = |name: &str| format!("{}.{name}", it.field);
         let file = it.text("test_file");
@@ -185,12 +191,12 @@ impl List {
             (true, None) => self.add(
                 Level::Error,
                 &place("test_file"),
-                "absent, though its test is enabled".to_owned(),
+                "required when test_enabled is true".to_owned(),
             ),
             (false, Some(_)) => self.add(
                 Level::Error,
                 &place("test_file"),
-                "a file, though its test is not enabled; expected null".to_owned(),
+                "must be null when test_enabled is false".to_owned(),
             ),
             (true, Some(file)) => self.named(it, file),
             (false, None) => {}
@@ -198,7 +204,7 @@ impl List {
         if let (Some(poll), Some(whole)) = (it.number("poll_interval"), it.number("mttr_seconds"))
             && poll >= whole
         {
-            let message = format!("{poll}, expected less than mttr_seconds, {whole}");
+            let message = format!("{poll}, expected less than mttr_seconds ({whole})");
             self.add(Level::Error, &place("poll_interval"), message);
         }
         if let (Some(each), Some(whole)) = (
@@ -206,7 +212,7 @@ impl List {
             it.number("total_chaos_duration"),
         ) && each > whole
         {
-            let message = format!("{each}, expected at most total_chaos_duration, {whole}");
+            let message = format!("{each}, expected at most total_chaos_duration ({whole})");
             self.add(Level::Error, &place("chaos_interval"), message);
         }
         if let (Some(expected), Some(seconds)) = (
@@ -214,7 +220,11 @@ impl List {
             it.number("mttr_seconds"),
         ) && expected != Duration::from_secs(seconds)
         {
-            let message = format!("{}s, and mttr_expected is {}s", seconds, expected.as_secs());
+            let message = format!(
+                "{}s differs from mttr_expected ({}s)",
+                seconds,
+                expected.as_secs()
+            );
             self.add(Level::Warning, &place("mttr_seconds"), message);
         }
         for name in ["rto_target", "rpo_target"] {
@@ -222,7 +232,7 @@ impl List {
                 && duration(text).is_none()
             {
                 let message =
-                    format!("{text:?} is no duration, so that nothing can be held against it");
+                    format!("{text:?} is not a duration, so results cannot be compared with it");
                 self.add(Level::Warning, &place(name), message);
             }
         }
@@ -235,10 +245,11 @@ impl List {
             .strip_prefix("test_dr_")
             .and_then(|it| it.strip_suffix(".py"));
         if middle.is_none() {
-            let message = format!("{file:?}, expected test_dr_<scenario>.py, here {expected}");
+            let message =
+                format!("{file:?}, expected the form test_dr_<scenario>.py, here {expected}");
             self.add(Level::Error, &place, message);
         } else if file != expected {
-            let message = format!("{file:?}, though its scenario would make it {expected}");
+            let message = format!("{file:?} does not match the scenario name, expected {expected}");
             self.add(Level::Warning, &place, message);
         }
     }
@@ -251,13 +262,14 @@ impl List {
                 self.add(
                     Level::Error,
                     &place,
-                    format!("{:?}, the same as at {other}", it.name),
+                    format!("{:?} duplicates the scenario at {other}", it.name),
                 );
             }
         }
     }
 
-    /// Names of objects hold less than those of scenarios, and no experiment is to be applied over another.
+    /// Checks that object names are unique. They keep less of a name than slugs do, and one
+    /// experiment must not overwrite another.
     fn named_apart(&mut self) {
         let mut seen: BTreeMap<String, String> = BTreeMap::new();
         for it in self.scenarios.clone() {
@@ -266,8 +278,10 @@ impl List {
             }
             let name = it.object_name();
             let wrong = match seen.insert(name.clone(), it.field.clone()) {
-                _ if name.is_empty() => "expected a letter from a to z or a digit in it".to_owned(),
-                Some(other) => format!("its experiment would be called {name}, as that of {other}"),
+                _ if name.is_empty() => {
+                    "expected at least one letter from a to z or a digit".to_owned()
+                }
+                Some(other) => format!("its experiment name {name} collides with that of {other}"),
                 None => continue,
             };
             let place = format!("{}.scenario", it.field);
@@ -275,7 +289,8 @@ impl List {
         }
     }
 
-    /// What is automated can be made an experiment of, whatever it is aimed at.
+    /// Checks that each automated scenario compiles to a valid experiment, using a placeholder
+    /// target.
     fn made(&mut self) {
         let somewhere = ("database", "Cluster", "any");
         for it in self.scenarios.clone() {
@@ -296,7 +311,7 @@ impl List {
         }
     }
 
-    /// The first error of a scenario.
+    /// Returns the first error of a scenario.
     #[must_use]
     pub fn error(&self, of: &Scenario) -> Option<&Finding> {
         let own = format!("{}.", of.field);
@@ -304,7 +319,7 @@ impl List {
         errors.find(|it| it.field.starts_with(&own))
     }
 
-    /// The test files that there are: each that is named is there, and each that is there is named.
+    /// Checks that every referenced test file exists, and that every existing one is referenced.
     fn against(&mut self, tests: &BTreeSet<String>) {
         let named: BTreeSet<String> = self
             .scenarios
@@ -314,18 +329,18 @@ impl List {
         for it in self.scenarios.clone() {
             if let Some(file) = it.text("test_file").filter(|file| !tests.contains(*file)) {
                 let place = format!("{}.test_file", it.field);
-                self.add(Level::Error, &place, format!("{file:?} is not there"));
+                self.add(Level::Error, &place, format!("{file:?} does not exist"));
             }
         }
         let ours = tests.iter().filter(|file| file.starts_with("test_dr_"));
         for file in ours.filter(|file| !named.contains(*file)) {
-            let message = format!("test file {file:?} belongs to no scenario");
+            let message = format!("test file {file:?} is not referenced by any scenario");
             self.add(Level::Error, "", message);
         }
     }
 }
 
-/// A duration as people write it in a list: `15m`, `15 minutes`, `< 2 min`.
+/// Parses a loosely written duration: `15m`, `15 minutes`, `< 2 min`.
 fn duration(text: &str) -> Option<Duration> {
     let text = text.trim().trim_start_matches(['<', '≤', '~', '=']).trim();
     let together: String = text.split_whitespace().collect();
@@ -354,7 +369,7 @@ impl Scenario {
         self.said.get(name).and_then(Value::as_u64)
     }
 
-    /// How much it matters, for sorting: likelihood times impact, the higher the more.
+    /// Returns likelihood times impact, for sorting. Higher means riskier.
     #[must_use]
     pub fn risk(&self) -> u32 {
         let rank = |name: &str, words: &[&str]| {
@@ -366,7 +381,7 @@ impl Scenario {
             * rank("business_impact", &["Low", "Medium", "High", "Critical"])
     }
 
-    /// Why it is not automated.
+    /// Returns the reason the scenario is not automated.
     #[must_use]
     pub fn why_not(&self) -> &str {
         self.text("test_description").unwrap_or_default()
@@ -379,7 +394,7 @@ mod tests {
 
     use super::*;
 
-    /// A scenario that nobody has automated, with all that it needs.
+    /// Returns a valid scenario that is not automated.
     fn by_hand(name: &str) -> Value {
         json!({"scenario": name, "primary_recovery_method": "restart",
             "alternate_fallback": "restore", "detection_signals": "alerts", "rto_target": "15m",
@@ -391,7 +406,7 @@ mod tests {
 
     #[test]
     fn what_is_not_automated_is_made_no_experiment_of() {
-        // As objects the two would have one name.
+        // Both would get the same object name.
         let list = json!([by_hand("Outage α"), by_hand("Outage β")]);
         let found = read(&list, None).findings;
         assert!(found.is_empty(), "{found:?}");
@@ -431,8 +446,12 @@ mod tests {
     #[test]
     fn what_is_no_list_of_maps_is_an_error() {
         for (document, field, message) in [
-            (json!({"scenario": "Outage"}), "", "no list of scenarios"),
-            (json!(["Outage"]), "[0]", "no map"),
+            (
+                json!({"scenario": "Outage"}),
+                "",
+                "expected an array of scenarios, or an object that contains one",
+            ),
+            (json!(["Outage"]), "[0]", "expected an object"),
         ] {
             let expected = Finding {
                 level: Level::Error,

@@ -1,4 +1,5 @@
-//! Chaos Mesh: a selection of exact names stands in place of all other conditions, and all of them are hit.
+//! Pins Chaos Mesh objects: a list of pod names replaces the whole selector, and the mode becomes
+//! `all`.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +9,7 @@ use super::Victim;
 use crate::fault::Experiment;
 use crate::object::Unreadable;
 
-/// The kinds that select pods.
+/// Chaos Mesh kinds that select pods.
 pub(super) const KINDS: &[&str] = &[
     "PodChaos",
     "NetworkChaos",
@@ -28,7 +29,7 @@ pub(super) fn pin(
     _: &Experiment,
 ) -> Result<(), Unreadable> {
     let spec = value.get_mut("spec").and_then(Value::as_object_mut);
-    let spec = spec.ok_or_else(|| Unreadable::new("spec.template.spec", "absent", "a map"))?;
+    let spec = spec.ok_or_else(|| Unreadable::new("spec.template.spec", "missing", "a map"))?;
     let mut names: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for victim in victims {
         names.entry(victim.namespace).or_default().push(victim.name);

@@ -1,5 +1,5 @@
-//! Litmus: names in the environment of each experiment of an engine, and one round, because every round would
-//! choose again.
+//! Pins a Litmus ChaosEngine: the victims are named in the experiment's environment variables, and
+//! it is limited to one round, because each round would select again.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::fault::{Aim, Experiment};
 use crate::object::Unreadable;
 use crate::run::plan::lasts;
 
-/// What of the environment is replaced by names.
+/// Environment variables that are replaced by the victims' names.
 const REPLACED: [&str; 6] = [
     "TARGET_PODS",
     "TARGET_NODE",
@@ -20,7 +20,7 @@ const REPLACED: [&str; 6] = [
     "NODES_AFFECTED_PERC",
 ];
 
-/// How many seconds one takes of which nothing tells how long it does.
+/// Duration in seconds of an experiment whose duration is not known.
 const SHORTEST: &str = "15";
 
 pub(super) fn pin(
@@ -32,8 +32,8 @@ pub(super) fn pin(
     let absent = || {
         Unreadable::new(
             "spec.template.spec.experiments",
-            "absent",
-            "a list of one experiment",
+            "missing",
+            "a list with one experiment",
         )
     };
     let experiments = value
@@ -48,7 +48,7 @@ pub(super) fn pin(
     let shape = || {
         Unreadable::new(
             "spec.template.spec.experiments[0].spec.components.env",
-            "no list",
+            "not a list",
             "a list",
         )
     };
@@ -68,18 +68,18 @@ pub(super) fn pin(
         let lasts = lasts(read).filter(|it| *it < Duration::MAX);
         let lasts = lasts.map(|it| it.as_secs().to_string());
         let lasts = text(env, "TOTAL_CHAOS_DURATION").or(lasts);
-        // Else those of the ChaosExperiment count.
+        // Without explicit values, those of the ChaosExperiment would apply.
         let lasts = lasts.unwrap_or_else(|| SHORTEST.to_owned());
         set(env, "TOTAL_CHAOS_DURATION", &lasts);
         set(env, "CHAOS_INTERVAL", &lasts);
         set(env, "RANDOMNESS", "false");
     }
-    // It is not waited for before and after: a run looks by itself.
+    // No ramp time before or after the fault: the run does its own checks.
     set(env, "RAMP_TIME", "0");
     Ok(())
 }
 
-/// The environment of an experiment, which is made where there is none.
+/// Returns the environment variables of an experiment, creating the list if it is missing.
 fn environment(experiment: &mut Value) -> Option<&mut Vec<Value>> {
     let map = experiment.as_object_mut()?;
     let spec = map.entry("spec").or_insert_with(|| json!({}));
@@ -107,7 +107,8 @@ mod tests {
     use crate::run::native;
     use crate::run::spec::native::NativeSpec;
 
-    /// How many seconds a pinned engine takes of which this is written, and which was read to last so long.
+    /// Pins an engine with this environment and fault lifetime, and returns its duration in
+    /// seconds.
     fn seconds(env: &Value, lifetime: Lifetime) -> Option<String> {
         let partition = json!({"partition": {"duration": "1m"}});
         let partition: NativeSpec = serde_json::from_value(partition).unwrap();
@@ -143,9 +144,9 @@ mod tests {
         let delete: NativeSpec = serde_json::from_value(json!({"podDelete": {}})).unwrap();
         let read = native::experiment(&delete, &ObjectRef::default(), &[]);
         for (experiments, found) in [
-            (Value::Null, "absent"),
+            (Value::Null, "missing"),
             (json!([{"name": "a"}, {"name": "b"}]), "2 experiments"),
-            (json!([{"spec": {"components": {"env": {}}}}]), "no list"),
+            (json!([{"spec": {"components": {"env": {}}}}]), "not a list"),
         ] {
             let mut engine = json!({"spec": {"experiments": experiments}});
             assert_eq!(pin(&mut engine, &[], &read).unwrap_err().found, found);

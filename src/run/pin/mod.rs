@@ -1,8 +1,10 @@
-//! From a template to the chaos object of one run, which can hit the pods that were chosen and no others.
+//! Turns a template into the chaos object of one run, pinned so that it can hit only the selected
+//! pods.
 //!
-//! Tools select again: after a crash, at every round, when a label moves. Names do not move. A template is
-//! rewritten in the words of its tool so that it names its victims, and then read again as every chaos object
-//! is: what can still reach anybody else is refused.
+//! Chaos tools re-evaluate their selectors: after a crash, in every round, or when a label moves.
+//! Pod names are stable. The template is therefore rewritten, in its tool's syntax, to name its
+//! victims. It is then read back like any other chaos object, and rejected if it can still reach
+//! another pod.
 
 mod chaos_mesh;
 mod litmus;
@@ -15,68 +17,67 @@ use crate::fault::{self, Aim, Experiment, Mode, Surroundings, Target};
 use crate::inventory::{Inventory, PodId, View};
 use crate::object::{Object, Unreadable};
 
-/// The label of everything that a run makes: its name.
+/// Label with the run's name, set on every object that a run creates.
 pub const RUN: &str = "firebreak.dev/run";
-/// The annotation with the namespace of a run, of what is made elsewhere for it.
+/// Annotation with the run's namespace, set on objects created for it in other namespaces.
 pub(crate) const RUN_NAMESPACE: &str = "firebreak.dev/run-namespace";
-/// The label with the uid of the run.
+/// Label with the run's UID.
 pub const RUN_UID: &str = "firebreak.dev/run-uid";
-/// The annotation with the fence of the run.
+/// Annotation with the run's fence.
 pub const FENCE: &str = "firebreak.dev/fence";
-/// The label of everything that firebreak makes itself.
+/// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
-/// A pod that is to be hit.
+/// A pod that is selected to be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Victim<'a> {
-    /// Namespace.
+    /// Namespace of the pod.
     pub namespace: &'a str,
-    /// Name.
+    /// Name of the pod.
     pub name: &'a str,
-    /// The node it runs on.
+    /// Node that the pod runs on.
     pub node: &'a str,
 }
 
-/// For which run a chaos object is made.
+/// The run that a chaos object is created for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct For<'a> {
-    /// The namespace of the run, and of the object.
+    /// Namespace of the run and of the chaos object.
     pub namespace: &'a str,
-    /// Its name, and that of the object.
+    /// Name of the run and of the chaos object.
     pub name: &'a str,
-    /// Its uid.
+    /// UID of the run.
     pub uid: &'a str,
-    /// What the object must carry.
+    /// Token that the chaos object must carry.
     pub fence: &'a str,
 }
 
-/// Why a template cannot be pinned.
+/// Error when a template cannot be pinned to its victims.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NotPinned {
-    /// It cannot be read, or says what cannot be kept.
+    /// The template is unreadable, or specifies something that cannot be honoured.
     #[error("{0}")]
     Unreadable(#[from] Unreadable),
-    /// Its tool cannot be told names.
+    /// The kind does not support selecting pods by name.
     #[error(
-        "{kind} cannot be told which pods to hit; use a kind of Chaos Mesh that selects pods, a ChaosEngine, or native"
+        "{kind} cannot be pinned to specific pods; use a Chaos Mesh kind that selects pods, a ChaosEngine, or spec.native"
     )]
     Kind {
-        /// The kind.
+        /// The unsupported kind.
         kind: String,
     },
-    /// Pinned, it could still hit others.
-    #[error("even with its targets named it could hit {0}")]
+    /// The object could still hit other pods after pinning.
+    #[error("even when pinned to its targets, the template could hit {0}")]
     Loose(String),
 }
 
-/// A way to name victims.
+/// Pinning support for the kinds of one chaos tool.
 struct Way {
     group: &'static str,
     kinds: &'static [&'static str],
     pin: fn(&mut Value, &[Victim<'_>], &Experiment) -> Result<(), Unreadable>,
 }
 
-/// Every way, by the kinds it is for.
 const WAYS: [Way; 2] = [
     Way {
         group: "chaos-mesh.org",
@@ -97,16 +98,16 @@ fn way(object: &Object) -> Result<&'static Way, NotPinned> {
     })
 }
 
-/// The kinds that can be told names, by API group.
+/// Returns the API group and kind of everything that can be pinned.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     WAYS.iter()
         .flat_map(|way| way.kinds.iter().map(|kind| (way.group, *kind)))
 }
 
-/// A template as an object of a run, before its victims are named.
+/// Converts a template to an object with the given namespace and name, not yet pinned.
 ///
 /// # Errors
-/// When it is no object.
+/// Fails if the template is not a valid object.
 pub fn object(template: &Value, namespace: &str, name: &str) -> Result<Object, Unreadable> {
     let mut value = template.clone();
     let refused = |why: &str| {
@@ -116,7 +117,7 @@ pub fn object(template: &Value, namespace: &str, name: &str) -> Result<Object, U
             "a chaos object with apiVersion, kind and spec",
         )
     };
-    let map = value.as_object_mut().ok_or_else(|| refused("no map"))?;
+    let map = value.as_object_mut().ok_or_else(|| refused("not a map"))?;
     map.remove("status");
     let given = map.remove("metadata").unwrap_or_else(|| json!({}));
     let kept = |key: &str| given.get(key).filter(|it| it.is_object()).cloned();
@@ -130,10 +131,10 @@ pub fn object(template: &Value, namespace: &str, name: &str) -> Result<Object, U
     Object::new(value).map_err(|error| refused(&error.to_string()))
 }
 
-/// What a template would do.
+/// Reads the experiment that a template describes.
 ///
 /// # Errors
-/// When it cannot be read, is no chaos object, or cannot be told its victims.
+/// Fails if the template is unreadable, is not a chaos object, or cannot be pinned.
 pub fn experiment(object: &Object, around: &Surroundings) -> Result<Experiment, NotPinned> {
     way(object)?;
     let read = fault::read(object, around)?;
@@ -142,8 +143,9 @@ pub fn experiment(object: &Object, around: &Surroundings) -> Result<Experiment, 
     })
 }
 
-/// The pods that a template selects by itself, or that run where it selects nodes: the run of a template that
-/// is aimed at one zone stays in it. All of them where that cannot be told, which the judge then refuses.
+/// Returns the pods that a template's own selectors match, or that run on the nodes it selects, so
+/// that a template aimed at one zone stays in that zone. Returns all pods if that cannot be
+/// determined; the judge then denies the run.
 #[must_use]
 pub fn meant(experiment: &Experiment, inventory: &Inventory) -> BTreeSet<PodId> {
     let mut pods = BTreeSet::new();
@@ -169,7 +171,7 @@ pub fn meant(experiment: &Experiment, inventory: &Inventory) -> BTreeSet<PodId> 
     pods
 }
 
-/// How many of so many candidates a template means to hit.
+/// Returns the number of pods that a template intends to hit, out of `candidates`.
 #[must_use]
 pub fn wanted(experiment: &Experiment, candidates: usize) -> usize {
     let each = experiment.faults.iter().map(|fault| match &fault.aim {
@@ -181,10 +183,10 @@ pub fn wanted(experiment: &Experiment, candidates: usize) -> usize {
     each.max().unwrap_or(0)
 }
 
-/// The chaos object of a run, with its victims named.
+/// Builds the chaos object of a run, pinned to `victims`.
 ///
 /// # Errors
-/// When it cannot be told them, or could still hit others.
+/// Fails if the template cannot be pinned, or could still hit other pods.
 pub fn pinned(
     template: &Object,
     victims: &[Victim<'_>],
@@ -209,7 +211,7 @@ pub fn pinned(
     }
 }
 
-/// Gives an object what tells that it is of a run.
+/// Sets the name, namespace, labels and fence that tie an object to its run.
 fn mark(value: &mut Value, of: For<'_>) {
     let metadata = &mut value["metadata"];
     metadata["namespace"] = json!(of.namespace);
@@ -220,24 +222,26 @@ fn mark(value: &mut Value, of: For<'_>) {
     metadata["annotations"][FENCE] = json!(of.fence);
 }
 
-/// Whether it is the far end of the traffic that Chaos Mesh strikes: the template names it, nobody is chosen there.
+/// Whether the target is the remote end of the traffic that Chaos Mesh disrupts. The template
+/// defines it, and no victims are selected there.
 fn is_far(target: &Target) -> bool {
     let field = target.selector_field.as_str();
     field.starts_with("spec.target.") || field == "spec.externalTargets"
 }
 
-/// Somebody who is no victim and could be hit all the same.
+/// Describes something other than the victims that the experiment could still hit, if there is any.
 fn loose(experiment: &Experiment, victims: &[Victim<'_>], inventory: &Inventory) -> Option<String> {
     let named: BTreeMap<(&str, &str), &str> = victims
         .iter()
         .map(|it| ((it.namespace, it.name), it.node))
         .collect();
     experiment.faults.iter().find_map(|fault| match &fault.aim {
-        // Whom it is cut off from, or felt by, is the template's matter, and the guard's.
+        // The remote end of the traffic is defined by the template and judged by the validating
+        // webhook.
         Aim::Pods(target) | Aim::Cut { from: target, .. } if is_far(target) => None,
         Aim::Pods(target) | Aim::Cut { from: target, .. } => {
             if target.mode != Mode::All {
-                return Some("some of them only".to_owned());
+                return Some("a random subset of the selected pods".to_owned());
             }
             let found = inventory.select(&target.selection, View::Later);
             let mut pods = found.pods.iter().map(|id| inventory.pod(*id));
@@ -250,8 +254,8 @@ fn loose(experiment: &Experiment, victims: &[Victim<'_>], inventory: &Inventory)
             let other = names.find(|name| !named.values().any(|node| node == name));
             other.map(|name| format!("node {name}"))
         }
-        Aim::Each { .. } => Some("a set of pods by label".to_owned()),
-        Aim::Isolation(_) => Some("pods by label".to_owned()),
+        Aim::Each { .. } => Some("a set of pods selected by label".to_owned()),
+        Aim::Isolation(_) => Some("pods selected by label".to_owned()),
         Aim::Unknown(what) => Some(what.clone()),
     })
 }
@@ -281,6 +285,9 @@ mod tests {
         let read = experiment(&objects[0], Surroundings::NONE).unwrap();
         let inventory = Inventory::from_objects(&objects, Origin::Recorded);
         let found = loose(&read, &[], &inventory);
-        assert_eq!(found.as_deref(), Some("some of them only"));
+        assert_eq!(
+            found.as_deref(),
+            Some("a random subset of the selected pods")
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! A sanctioned experiment, as far as it can be held against itself: whatever would keep its runs from being
-//! begun, pinned or ended is said when it is applied, with the field.
+//! Compiles and statically validates a SanctionedExperiment. Anything that would keep its runs from
+//! starting, being pinned or ending is reported, with the field path, when it is applied.
 
 mod probes;
 
@@ -21,45 +21,47 @@ use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::policy;
 use crate::policy::spec::GROUP;
 
-/// Its kind.
+/// Kind of a sanctioned experiment.
 pub const KIND: &str = "SanctionedExperiment";
-/// The kind of its runs.
+/// Kind of its runs.
 pub const RUN: &str = "ExperimentRun";
 
-/// The annotation by which somebody approves an experiment as it is written: its generation.
+/// Annotation that approves one version of an experiment. Its value is the approved
+/// `metadata.generation`.
 pub const APPROVED: &str = "firebreak.dev/approved";
 
-/// The longest name: those of runs and of what they make are longer.
+/// Maximum name length. The names of runs, and of the objects they create, are derived from it and
+/// are longer.
 const NAME: usize = 44;
-/// The least time between two runs on one database, where nothing is said.
+/// Lower bound of the default minimum interval between two runs on one database.
 const INTERVAL: Duration = Duration::from_mins(10);
-/// The shortest starting deadline.
+/// Minimum value of `startingDeadline`.
 const SOONEST: Duration = Duration::from_secs(10);
 
-/// A sanctioned experiment that can be run.
+/// A validated SanctionedExperiment, ready to run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Sanctioned {
-    /// Its namespace.
+    /// Namespace of the experiment.
     pub namespace: String,
-    /// Its name.
+    /// Name of the experiment.
     pub name: String,
-    /// What it says.
+    /// Spec of the experiment.
     pub spec: SanctionedExperimentSpec,
-    /// The chaos object that it would make, before it is pinned; none where it is native.
+    /// The chaos object that runs create, before pinning; `None` for a native fault.
     pub template: Option<Object>,
-    /// The figures of its runs.
+    /// Timeouts and thresholds of its runs.
     pub plan: Plan,
-    /// When it runs.
+    /// Schedules and scheduling policy.
     pub timetable: Timetable,
-    /// Whether somebody has approved it as it is written, or nobody has to.
+    /// Whether the current generation is approved, or needs no approval.
     pub approved: bool,
 }
 
 impl Sanctioned {
-    /// Reads one.
+    /// Parses and validates a SanctionedExperiment.
     ///
     /// # Errors
-    /// All that is wrong with it.
+    /// Returns all validation errors.
     pub fn compile(object: &Object, around: &Surroundings) -> Result<Self, Vec<Unreadable>> {
         let spec: SanctionedExperimentSpec = policy::read(object).map_err(|it| vec![it])?;
         let field = object.spec();
@@ -83,14 +85,16 @@ impl Sanctioned {
         })
     }
 
-    /// Who agrees to all of its runs; nobody where each is approved by itself, or none has to be.
+    /// Returns the approval that covers all runs; `None` if runs are approved individually or need
+    /// no approval.
     #[must_use]
     pub fn approved_by(&self) -> Option<String> {
         let once = self.spec.approval == ApprovalWord::Once && self.approved;
         once.then(|| format!("{APPROVED}: {}", self.timetable.generation))
     }
 
-    /// By what a run of this name is judged: its chaos object, or the run where it injects by itself.
+    /// Returns the object as which a run of this name is judged: its chaos object, or the run
+    /// itself for a native fault.
     #[must_use]
     pub fn makes(&self, (namespace, name): (&str, &str)) -> ObjectRef {
         let run = ObjectRef {
@@ -110,7 +114,7 @@ impl Sanctioned {
     }
 }
 
-/// What it would do: as a chaos object, or by ourselves.
+/// Reads the fault from `template` or `native`, and returns the template object and its experiment.
 fn acts(
     object: &Object,
     spec: &SanctionedExperimentSpec,
@@ -135,7 +139,7 @@ fn acts(
                     (None, None)
                 }
                 Err(other @ (NotPinned::Kind { .. } | NotPinned::Loose(_))) => {
-                    let accepted = "a chaos object that can be told its targets";
+                    let accepted = "a chaos object that can be pinned to its targets";
                     wrong.push(Unreadable::new(
                         "spec.template",
                         other.to_string(),
@@ -155,13 +159,17 @@ fn acts(
             } else {
                 "neither"
             };
-            wrong.push(Unreadable::new("spec", found, "either template or native"));
+            wrong.push(Unreadable::new(
+                "spec",
+                found,
+                "exactly one of template and native",
+            ));
             (None, None)
         }
     }
 }
 
-/// What never ends by itself cannot be waited for.
+/// Rejects templates that never end by themselves, since a run could not wait for them.
 fn finite(experiment: &Experiment) -> Vec<Unreadable> {
     let endless = experiment
         .faults
@@ -170,7 +178,7 @@ fn finite(experiment: &Experiment) -> Vec<Unreadable> {
     let mut wrong: Vec<Unreadable> = endless
         .map(|it| {
             let field = format!("spec.template.{}", it.duration_field);
-            Unreadable::new(field, "no end", "a duration")
+            Unreadable::new(field, "no duration", "a finite duration")
         })
         .collect();
     if let Some(recurrence) = &experiment.schedule {
@@ -178,7 +186,7 @@ fn finite(experiment: &Experiment) -> Vec<Unreadable> {
         wrong.push(Unreadable::new(
             field,
             "a schedule",
-            "a chaos object that acts once; spec.schedules says when",
+            "a chaos object that runs once; use spec.schedules to repeat it",
         ));
     }
     wrong.extend(
@@ -215,7 +223,7 @@ fn of_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
                 field
                     .get(name)
                     .get("duration")
-                    .unreadable("a time above zero"),
+                    .unreadable("a positive duration"),
             );
         }
     }
@@ -225,7 +233,7 @@ fn of_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
     wrong
 }
 
-/// What takes processor and memory says how much at most.
+/// Requires a stress Job to set both a CPU and a memory limit.
 fn limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
     let missing = ["cpu", "memory"]
         .into_iter()
@@ -234,7 +242,7 @@ fn limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
         .map(|name| {
             field
                 .get(name)
-                .unreadable("a quantity, so that its node is not taken whole")
+                .unreadable("a quantity, so that the Job cannot exhaust its node")
         })
         .collect()
 }
@@ -253,7 +261,7 @@ fn schedules(
             Err(unknown) => {
                 let field = field.get("timeZone");
                 wrong.push(field.unreadable(format!(
-                    "an IANA zone such as \"Europe/Prague\" ({unknown})"
+                    "an IANA time zone such as \"Europe/Prague\" ({unknown})"
                 )));
                 TimeZone::UTC
             }
@@ -262,7 +270,7 @@ fn schedules(
             Err(error) => wrong.push(field.get("schedule").unreadable(error.to_string())),
             Ok(schedule) if !schedule.is_possible() => {
                 let field = field.get("schedule");
-                wrong.push(field.unreadable("a schedule that some day fits"));
+                wrong.push(field.unreadable("a schedule that matches at least one date"));
             }
             Ok(schedule) => {
                 wrong.extend(too_often(&field.get("schedule"), &schedule, interval(spec)));
@@ -274,7 +282,7 @@ fn schedules(
 }
 
 fn too_often(field: &Field<'_>, schedule: &Schedule, least: Duration) -> Option<Unreadable> {
-    // Any year will do: what is looked for is the nearest two ticks of one.
+    // Any year will do for finding the two closest ticks within a year.
     let gap = schedule.shortest_gap(Timestamp::UNIX_EPOCH)?;
     let short = gap < least;
     short.then(|| {
@@ -284,7 +292,7 @@ fn too_often(field: &Field<'_>, schedule: &Schedule, least: Duration) -> Option<
     })
 }
 
-/// The least time between two runs.
+/// Returns the minimum interval between two runs.
 fn interval(spec: &SanctionedExperimentSpec) -> Duration {
     let deadline = spec.recovery.deadline.unwrap_or(RECOVERY);
     let usual = deadline.0.saturating_mul(2).max(INTERVAL);
@@ -308,18 +316,18 @@ fn shape(
         wrong.push(
             field
                 .get("database")
-                .unreadable("either a database or a workload"),
+                .unreadable("exactly one of database and workload"),
         );
     }
     if spec.workload.is_some() && spec.backup != BackupSpec::default() {
-        let accepted = "nothing beside a workload, for only a database has backups";
+        let accepted = "no backup settings with a workload, because only databases have backups";
         wrong.push(field.get("backup").unreadable(accepted));
     }
     if spec.hypothesis.trim().is_empty() {
         wrong.push(
             field
                 .get("hypothesis")
-                .unreadable("what is expected to hold"),
+                .unreadable("a sentence that states the expected behaviour"),
         );
     }
     let deadline = spec.starting_deadline;
@@ -332,7 +340,7 @@ fn shape(
     }
     let recovery = field.get("recovery");
     if spec.recovery.deadline.is_some_and(|it| it.0.is_zero()) {
-        wrong.push(recovery.get("deadline").unreadable("a time above zero"));
+        wrong.push(recovery.get("deadline").unreadable("a positive duration"));
     }
     let whole = spec.recovery.deadline.unwrap_or(RECOVERY);
     let poll = spec.recovery.poll;
@@ -340,7 +348,7 @@ fn shape(
         wrong.push(
             recovery
                 .get("poll")
-                .unreadable("a time above zero and below the deadline"),
+                .unreadable("a positive duration shorter than the deadline"),
         );
     }
 }
@@ -390,7 +398,7 @@ mod tests {
 
     use super::*;
 
-    /// An experiment of the third generation that acts by itself, approved as of a generation.
+    /// Returns a native experiment at generation 3 whose approval annotation is `approved`.
     fn drill(approval: &str, approved: &str) -> Sanctioned {
         let object = Object::new(json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": KIND,

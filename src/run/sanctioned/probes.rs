@@ -1,4 +1,4 @@
-//! Probes and circuit breakers, as far as they can be held against themselves.
+//! Static validation of probes and circuit breakers.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -8,13 +8,13 @@ use crate::policy::spec::values::Span;
 use crate::run::spec::probe::{ProbeSpec, QuerySpec};
 use crate::run::spec::sanctioned::{SafetySpec, SanctionedExperimentSpec};
 
-/// The least time between two questions, and the longest window of answers.
+/// Minimum probe interval, and maximum window of results.
 const OFTEN: Duration = Duration::from_millis(100);
 const LONGEST: Duration = Duration::from_hours(1);
-/// How often a probe is asked where that is not said.
+/// Default probe interval.
 const INTERVAL: Duration = Duration::from_secs(5);
 
-/// What is wrong with the probes and circuit breakers of an experiment.
+/// Returns the validation errors of an experiment's probes and circuit breakers.
 pub(super) fn wrong(field: &Field<'_>, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
     let safety = field.get("safety");
     let mut wrong = of_list(
@@ -41,7 +41,8 @@ fn of_list(list: &Field<'_>, probes: &[ProbeSpec]) -> Vec<Unreadable> {
     each.collect()
 }
 
-/// A run is ended by name of what ended it, so that circuit breakers and the probes beside them have their own.
+/// An abort reason names the probe or circuit breaker that caused it, so safety probes and circuit
+/// breakers must not share names.
 fn of_breakers(list: &Field<'_>, safety: &SafetySpec) -> Vec<Unreadable> {
     let names = safety.probes.iter().map(|it| it.name.as_str());
     let mut names: BTreeSet<&str> = names.collect();
@@ -63,7 +64,7 @@ fn named<'a>(
     names: &mut BTreeSet<&'a str>,
 ) -> Option<Unreadable> {
     let fits = !name.is_empty() && names.insert(name);
-    (!fits).then(|| field.get("name").unreadable("a name of its own"))
+    (!fits).then(|| field.get("name").unreadable("a unique, non-empty name"))
 }
 
 fn of_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
@@ -83,7 +84,7 @@ fn of_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         wrong.push(
             field
                 .get("maxFailedPercent")
-                .unreadable("a share from 0 to 100"),
+                .unreadable("a percentage from 0 to 100"),
         );
     }
     if let Some(http) = &probe.http {
@@ -96,7 +97,7 @@ fn of_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     wrong
 }
 
-/// Two questions are never asked at once, and a window holds at least one answer.
+/// Ensures that two attempts never overlap, and that a window holds at least one result.
 fn of_times(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     let interval = probe.interval.map_or(INTERVAL, |it| it.0);
     let is =
@@ -105,17 +106,17 @@ fn of_times(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         (
             "interval",
             is(probe.interval, &|it| it < OFTEN),
-            "a time of at least \"100ms\"",
+            "a duration of at least \"100ms\"",
         ),
         (
             "timeout",
             is(probe.timeout, &|it| it.is_zero() || it > interval),
-            "a time above zero, and no longer than the interval",
+            "a positive duration no longer than the interval",
         ),
         (
             "over",
             is(probe.over, &|it| it < interval || it > LONGEST),
-            "a time from the interval to \"1h\"",
+            "a duration between the interval and \"1h\"",
         ),
     ];
     let wrong = rows.into_iter().filter(|(_, wrong, _)| *wrong);
@@ -124,7 +125,7 @@ fn of_times(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         .collect()
 }
 
-/// What has to be said and is not.
+/// Returns errors for required fields that are empty or invalid.
 fn empty(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     let mut rows: Vec<(&str, &str, bool, &str)> = Vec::new();
     if let Some(tcp) = &probe.tcp {
@@ -155,7 +156,7 @@ fn empty(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
             "condition",
             "type",
             it.of_type.is_empty(),
-            "a type of conditions",
+            "a condition type",
         ));
     }
     let wrong = rows.into_iter().filter(|(_, _, wrong, _)| *wrong);
@@ -167,7 +168,11 @@ fn empty(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
 fn of_query(field: &Field<'_>, query: &QuerySpec) -> Vec<Unreadable> {
     let mut wrong = address(&field.get("url"), &query.url);
     if query.over.is_none() && query.under.is_none() {
-        wrong.push(field.get("over").unreadable("a bound: over or under"));
+        wrong.push(
+            field
+                .get("over")
+                .unreadable("at least one of over and under"),
+        );
     }
     if query.query.trim().is_empty() {
         wrong.push(field.get("query").unreadable("a query"));
@@ -180,6 +185,6 @@ fn address(field: &Field<'_>, url: &str) -> Vec<Unreadable> {
     if known {
         Vec::new()
     } else {
-        vec![field.unreadable("an address that begins with http:// or https://")]
+        vec![field.unreadable("a URL that starts with http:// or https://")]
     }
 }

@@ -1,4 +1,4 @@
-//! The kinds of the scheduler as they are kept in the cluster. What serialises here is a promise.
+//! The custom resources of scheduled experiments. Everything that is serialized here is stable API.
 
 pub mod native;
 pub mod probe;
@@ -19,7 +19,7 @@ use schemars::{Schema, SchemaGenerator, json_schema};
 use crate::ledger::spec::BlastLedger;
 use crate::{backup, policy};
 
-/// Every CustomResourceDefinition of ours.
+/// Returns all of firebreak's CRDs.
 #[must_use]
 pub fn crds() -> Vec<CustomResourceDefinition> {
     let mut all = policy::crds();
@@ -31,7 +31,7 @@ pub fn crds() -> Vec<CustomResourceDefinition> {
     all
 }
 
-/// The schema of an object of another tool, kept as it is written.
+/// Schema of another tool's object, which is stored verbatim.
 fn verbatim(_: &mut SchemaGenerator) -> Schema {
     json_schema!({
         "type": "object",

@@ -1,4 +1,4 @@
-//! What firebreak does itself, as its user writes it.
+//! Spec of native faults, which firebreak injects without a chaos tool.
 
 use std::collections::BTreeMap;
 
@@ -7,121 +7,123 @@ use serde::{Deserialize, Serialize};
 
 use crate::policy::spec::values::{Count, Span};
 
-/// A fault that needs no chaos tool. One of its fields.
+/// A fault that needs no chaos tool. Exactly one field must be set.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain)].filter(it, it).size() == 1",
-    "message": "one of podDelete, partition, stress, scale, drain",
+    "message": "exactly one of podDelete, partition, stress, scale and drain must be set",
 }]))]
 pub struct NativeSpec {
-    /// Pods are deleted or evicted.
+    /// Deletes or evicts pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod_delete: Option<PodDeleteSpec>,
-    /// Pods are cut off by a NetworkPolicy.
+    /// Isolates pods with a NetworkPolicy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub partition: Option<PartitionSpec>,
-    /// A Job takes processor or memory on the nodes of the pods.
+    /// Runs a Job that consumes CPU or memory on the nodes of the pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stress: Option<StressSpec>,
-    /// The workload is scaled down, and back.
+    /// Scales the workload down, then back up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scale: Option<ScaleSpec>,
-    /// The nodes of the pods are cordoned, and where asked drained.
+    /// Cordons the nodes of the pods, and optionally evicts the pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drain: Option<DrainSpec>,
 }
 
-/// Pods are deleted or evicted, each only as the instance that the run is pinned to.
+/// Deletes or evicts the pinned pods. Each is addressed by UID, so its replacement is never hit.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PodDeleteSpec {
-    /// How many; absent: 1.
+    /// Number of pods. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
-    /// How; absent: `Delete`.
+    /// `Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`.
     #[serde(default)]
     pub how: RemovalWord,
-    /// How long a pod may take to stop; absent: what the pod itself says. `0s` kills it at once.
+    /// Termination grace period. Defaults to the pod's own. `0s` kills the pod immediately.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub grace: Option<Span>,
 }
 
-/// How a pod is removed.
+/// Method of removing a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum RemovalWord {
-    /// Deleted, whatever its PodDisruptionBudget says.
+    /// Delete the pod, ignoring its PodDisruptionBudget.
     #[default]
     Delete,
-    /// Evicted, as its PodDisruptionBudget permits.
+    /// Evict the pod, respecting its PodDisruptionBudget.
     Evict,
 }
 
-/// Pods are cut off by a NetworkPolicy, which is removed at the end.
+/// Isolates pods with a NetworkPolicy, which is deleted when the fault ends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PartitionSpec {
-    /// How many pods; absent: 1.
+    /// Number of pods. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
-    /// For how long.
+    /// Duration of the partition.
     pub duration: Span,
-    /// In which direction; absent: `Both`.
+    /// Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`.
     #[serde(default)]
     pub direction: DirectionWord,
 }
 
-/// In which direction a partition cuts.
+/// Direction of the traffic that a partition blocks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum DirectionWord {
-    /// Nothing gets in.
+    /// Block incoming traffic.
     Ingress,
-    /// Nothing gets out.
+    /// Block outgoing traffic.
     Egress,
-    /// Neither.
+    /// Block both directions.
     #[default]
     Both,
 }
 
-/// A Job on the node of each pod takes processor or memory, within limits of its own.
+/// Runs a Job on the node of each pod that consumes CPU or memory, up to its resource limits.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct StressSpec {
-    /// How many pods; absent: 1.
+    /// Number of pods whose nodes are stressed. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
-    /// For how long.
+    /// Duration of the stress.
     pub duration: Span,
-    /// The image; it is started with `command`.
+    /// Container image of the Job.
     #[schemars(length(min = 1, max = 512))]
     pub image: String,
-    /// What runs in it.
+    /// Command to run in the container.
     #[schemars(length(min = 1, max = 64))]
     pub command: Vec<String>,
-    /// What it may take at most, such as `cpu: "2"`, `memory: 1Gi`. Both are required by firebreak.
+    /// Resource limits of the container, such as `cpu: "2"`, `memory: 1Gi`. firebreak requires
+    /// both.
     pub limits: BTreeMap<String, String>,
 }
 
-/// The workload is scaled down, and at the end back to what it was.
+/// Scales the workload down, and restores its replica count when the fault ends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScaleSpec {
-    /// By how many replicas.
+    /// Number of replicas to remove.
     pub by: Count,
-    /// For how long.
+    /// Time for which the workload stays scaled down.
     pub duration: Span,
 }
 
-/// The nodes of the pods are cordoned, and at the end uncordoned.
+/// Cordons the nodes of the pods, and uncordons them when the fault ends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DrainSpec {
-    /// How many pods, whose nodes are meant; absent: 1.
+    /// Number of pods whose nodes are cordoned. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
-    /// For how long.
+    /// Time for which the nodes stay cordoned.
     pub duration: Span,
-    /// Whether the pods of the database or workload are evicted from there; absent: they are not, only new ones are kept away.
+    /// Whether to also evict the pods of the database or workload from these nodes. Defaults to
+    /// false, which only prevents new pods from being scheduled there.
     #[serde(default)]
     pub evict: bool,
 }

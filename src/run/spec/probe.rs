@@ -1,4 +1,4 @@
-//! Probes and circuit breakers, as their user writes them.
+//! Spec of probes and circuit breakers.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -6,127 +6,137 @@ use serde::{Deserialize, Serialize};
 use super::sanctioned::TargetsWord;
 use crate::policy::spec::values::Span;
 
-/// Something that is asked again and again, and either succeeds or not. One of `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+/// A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+/// `prometheus` and `condition` must be set.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1",
-    "message": "one of http, tcp, exec, sql, prometheus, condition",
+    "message": "exactly one of http, tcp, exec, sql, prometheus and condition must be set",
 }]))]
 pub struct ProbeSpec {
-    /// Its name, of its own within the experiment.
+    /// Name of the probe, unique within the experiment.
     #[schemars(length(min = 1, max = 63))]
     pub name: String,
-    /// How often; absent: `5s`, at least `100ms`.
+    /// Interval between attempts, at least `100ms`. Defaults to `5s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub interval: Option<Span>,
-    /// How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less.
+    /// Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+    /// shorter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<Span>,
-    /// What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any.
+    /// Percentage of failed attempts above which the probe is breached while an experiment runs.
+    /// Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(max = 100))]
     pub max_failed_percent: Option<u32>,
-    /// Over how long that share is taken, from `interval` to `1h`; absent: `60s`.
+    /// Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+    /// to `60s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub over: Option<Span>,
-    /// A GET.
+    /// Sends an HTTP GET request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub http: Option<HttpSpec>,
-    /// A connection.
+    /// Opens a TCP connection.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tcp: Option<TcpSpec>,
-    /// A command in a pod.
+    /// Runs a command in a pod.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exec: Option<ExecSpec>,
-    /// A statement, or a write that is read again.
+    /// Runs a SQL query, or writes a row and reads it back.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sql: Option<SqlSpec>,
-    /// A figure within its bounds.
+    /// Checks that the result of a PromQL query is within bounds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prometheus: Option<QuerySpec>,
-    /// A condition in the status of an object.
+    /// Checks a status condition of an object.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub condition: Option<ConditionProbeSpec>,
 }
 
-/// A GET that is answered with success.
+/// An HTTP GET request that must succeed.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct HttpSpec {
-    /// Where, `http` or `https`.
+    /// URL to request, with scheme `http` or `https`.
     #[schemars(length(min = 1, max = 2048))]
     pub url: String,
-    /// The status that is success; absent: any from 200 to 299.
+    /// Expected status code. Defaults to any from 200 to 299.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 100, max = 599))]
     pub status: Option<u16>,
-    /// What the body must contain; absent: anything.
+    /// Text that the response body must contain. By default the body is not checked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 1024))]
     pub contains: Option<String>,
-    /// A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities.
+    /// Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+    /// Defaults to the public CAs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub authority_secret: Option<String>,
 }
 
-/// A connection that is accepted.
+/// A TCP connection that must be accepted.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TcpSpec {
-    /// Host.
+    /// Host to connect to.
     #[schemars(length(min = 1, max = 253))]
     pub host: String,
-    /// Port.
+    /// Port to connect to.
     #[schemars(range(min = 1, max = 65535))]
     pub port: u16,
 }
 
-/// A command in a pod that ends with 0.
+/// A command in a pod that must exit with status 0.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ExecSpec {
-    /// In which member of the database or workload, the first by name that is ready.
+    /// Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+    /// ready member by name with that role is used.
     #[serde(default)]
     pub member: TargetsWord,
-    /// In which container; absent: the one that `kubectl exec` takes.
+    /// Container in which the command runs. Defaults to the one that `kubectl exec` would use.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
     pub container: Option<String>,
-    /// The command and its arguments, without a shell.
+    /// The command and its arguments. It is not run in a shell.
     #[schemars(length(min = 1, max = 64))]
     pub command: Vec<String>,
 }
 
-/// A statement in a database.
+/// A SQL statement that must succeed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SqlSpec {
-    /// Which protocol it speaks.
+    /// Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona.
     pub engine: EngineWord,
-    /// Host.
+    /// Host of the database server.
     #[schemars(length(min = 1, max = 253))]
     pub host: String,
-    /// Port; absent: the engine's own.
+    /// Port of the database server. Defaults to the engine's standard port.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1, max = 65535))]
     pub port: Option<u16>,
-    /// Database.
+    /// Name of the database.
     #[schemars(length(min = 1, max = 63))]
     pub database: String,
-    /// A Secret beside the experiment with `username` and `password`, and `ca.crt` where the server has an authority of its own.
+    /// Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+    /// `ca.crt` if the server uses a private CA.
     #[schemars(length(min = 1, max = 253))]
     pub credentials_secret: String,
-    /// Whether the connection is encrypted; absent: `Verify`.
+    /// `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+    /// verifying, and `Disable` turns TLS off. Defaults to `Verify`.
     #[serde(default)]
     pub tls: TlsWord,
-    /// What it does; absent: `Read`.
+    /// `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+    /// `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+    /// `Read`.
     #[serde(default)]
     pub mode: SqlWord,
 }
 
-/// The protocol of a database.
+/// Wire protocol of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum EngineWord {
     /// PostgreSQL.
@@ -135,63 +145,65 @@ pub enum EngineWord {
     MySQL,
 }
 
-/// Whether a connection is encrypted.
+/// TLS mode of a SQL connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum TlsWord {
-    /// It is, and the certificate is checked.
+    /// Encrypt, and verify the server's certificate.
     #[default]
     Verify,
-    /// It is, whoever answers.
+    /// Encrypt without verifying the server's certificate.
     Encrypt,
-    /// It is not.
+    /// Do not encrypt.
     Disable,
 }
 
-/// What a probe does in a database.
+/// Operation that a SQL probe performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum SqlWord {
-    /// It selects a constant.
+    /// Select a constant.
     #[default]
     Read,
-    /// It writes a numbered row into its own table `firebreak_probe` and reads it, and tells at the end which rows are lost, doubled or late.
+    /// Write a numbered row to the probe's own table `firebreak_probe` and read it back. At the
+    /// end, report which rows were lost, duplicated or late.
     WriteThenRead,
 }
 
-/// A PromQL query and the bounds of its answer. No answer is a breach.
+/// A PromQL query and the bounds of its result. A missing result counts as a breach.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct QuerySpec {
-    /// The Prometheus, `http` or `https`.
+    /// URL of the Prometheus server, with scheme `http` or `https`.
     #[schemars(length(min = 1, max = 2048))]
     pub url: String,
-    /// The query. Every value of its answer counts.
+    /// The PromQL query. Every value in the result is checked.
     #[schemars(length(min = 1, max = 4096))]
     pub query: String,
-    /// A value above is a breach; a number.
+    /// Upper bound: a value above this number is a breach.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub over: Option<f64>,
-    /// A value below is a breach; a number.
+    /// Lower bound: a value below this number is a breach.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub under: Option<f64>,
-    /// For how long before it counts; absent: three answers in a row. That there is no answer counts after three.
+    /// Time for which the value must be out of bounds to count as a breach. Defaults to three
+    /// consecutive results. Missing results always count after three in a row.
     #[serde(default, skip_serializing_if = "Option::is_none", rename = "for")]
     pub lasting: Option<Span>,
 }
 
-/// A condition in the status of an object, in the namespace of the experiment unless named.
+/// A status condition that an object must have.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ConditionProbeSpec {
-    /// API version with the group.
+    /// API version of the object, including the group.
     #[schemars(length(min = 1, max = 253))]
     pub api_version: String,
-    /// Kind.
+    /// Kind of the object.
     #[schemars(length(min = 1, max = 63))]
     pub kind: String,
-    /// Name.
+    /// Name of the object.
     #[schemars(length(min = 1, max = 253))]
     pub name: String,
-    /// Namespace.
+    /// Namespace of the object. Defaults to the experiment's namespace.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
     pub namespace: Option<String>,
@@ -199,19 +211,19 @@ pub struct ConditionProbeSpec {
     #[serde(rename = "type")]
     #[schemars(length(min = 1, max = 63))]
     pub of_type: String,
-    /// Its status; absent: `True`.
+    /// Expected status of the condition. Defaults to `True`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
     pub status: Option<String>,
 }
 
-/// A figure that must stay within its bounds while an experiment runs.
+/// A circuit breaker: a metric that must stay within its bounds while an experiment runs.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BreakerSpec {
-    /// Its name, of its own within the experiment.
+    /// Name of the circuit breaker, unique within the experiment.
     #[schemars(length(min = 1, max = 63))]
     pub name: String,
-    /// The figure.
+    /// The PromQL query and its bounds.
     pub prometheus: QuerySpec,
 }

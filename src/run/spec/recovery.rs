@@ -1,106 +1,109 @@
-//! What a run tells of recovery, and what it measured.
+//! The parts of a run's status that record recovery and measurements.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::policy::spec::values::Moment;
 
-/// How a database or workload recovered.
+/// Progress and duration of the recovery of a database or workload.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryStatus {
-    /// From when it is counted.
+    /// Time from which recovery is measured.
     pub clock_start: Moment,
-    /// By when it must be over.
+    /// Time by which the target must have recovered.
     pub deadline: Moment,
-    /// When it was last seen not to be good.
+    /// Time of the last observation in which a check failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_bad: Option<Moment>,
-    /// When it was first seen to be good and stayed so.
+    /// Time of the first observation since which all checks have passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub first_good: Option<Moment>,
-    /// When it was last looked at.
+    /// Time of the last observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_sample: Option<Moment>,
-    /// The longest time in which nothing could be seen.
+    /// Longest gap between two observations, in seconds. Set only if a gap was too long to measure
+    /// recovery reliably.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blind_seconds: Option<u64>,
-    /// How long it took, at least and at most.
+    /// Lower and upper bound of the recovery time, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seconds: Option<BoundsStatus>,
-    /// The same, for people.
+    /// Recovery time as a human-readable range, such as `15-30s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub took: Option<String>,
-    /// What was not good when it was last looked at.
+    /// Checks and probes that did not pass in the last observation.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing: Vec<String>,
 }
 
-/// Between which two numbers something lies.
+/// Lower and upper bound of a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct BoundsStatus {
-    /// At least.
+    /// Lower bound.
     pub low: u64,
-    /// At most.
+    /// Upper bound.
     pub high: u64,
 }
 
-/// The worst that was seen of a database from the injection until it had recovered. What nothing tells is absent.
+/// Worst values observed from injection until recovery. Values that the database does not report
+/// are omitted.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct WorstStatus {
-    /// The longest lag of a replica, in seconds.
+    /// Highest replication lag, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lag_seconds: Option<f64>,
-    /// How often more than one member took writes, where it is told who does.
+    /// Number of times that more than one member accepted writes. Set only if member roles are
+    /// reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split_brains: Option<u64>,
-    /// From the injection until another member than before was first seen to take the writes alone, in seconds.
+    /// Seconds from injection until a different member was first observed as the only primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role_change_seconds: Option<f64>,
 }
 
-/// What a run measured. What nothing tells is absent.
+/// Measurements of a run. Values that could not be measured are omitted.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ResilienceMetrics {
-    /// From the injection until it was noticed by a member or a probe, in seconds.
+    /// Seconds from injection until a member or a probe showed the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_to_detection_seconds: Option<f64>,
-    /// From the start of the clock until recovery, at most, in seconds.
+    /// Upper bound of the seconds from `recovery.clockStart` until recovery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_to_recovery_seconds: Option<f64>,
-    /// Data that was acknowledged and is lost, in bytes.
+    /// Bytes of acknowledged data that were lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub data_loss_bytes: Option<u64>,
-    /// For how long nothing could be written, or a probe got no good answer, in seconds.
+    /// Seconds during which no write was possible, or a probe had no successful response.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub downtime_seconds: Option<f64>,
-    /// How many requests of probes failed.
+    /// Number of failed probe requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failed_requests: Option<u64>,
-    /// The share of requests of probes that succeeded, from 0 to 1.
+    /// Fraction of probe requests that succeeded, from 0 to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub success_rate: Option<f64>,
-    /// The median of answers of probes, in seconds.
+    /// Median probe latency, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_p50_seconds: Option<f64>,
-    /// The 99th percentile of answers of probes, in seconds.
+    /// 99th percentile of probe latency, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_p99_seconds: Option<f64>,
-    /// By which share probes got fewer answers than before, from 0 to 1.
+    /// Fraction by which probe throughput dropped compared with before the fault, from 0 to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub throughput_drop_ratio: Option<f64>,
-    /// The longest lag of a replica, in seconds.
+    /// Highest replication lag, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replication_lag_seconds: Option<f64>,
-    /// How often more than one member took writes.
+    /// Number of times that more than one member accepted writes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split_brain_events: Option<u64>,
-    /// From the injection until another member had taken over the writes, at most, in seconds.
+    /// Upper bound of the seconds from injection until another member took over as primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role_change_seconds: Option<f64>,
-    /// Whether data was lost, doubled or different between members.
+    /// Whether data was lost, duplicated or inconsistent between members.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub data_inconsistent: Option<bool>,
 }

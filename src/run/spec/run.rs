@@ -1,4 +1,4 @@
-//! ExperimentRun as it is made.
+//! The ExperimentRun custom resource.
 
 use kube::CustomResource;
 use schemars::JsonSchema;
@@ -8,7 +8,7 @@ use super::sanctioned::SanctionedExperimentSpec;
 use super::status::ExperimentRunStatus;
 use crate::policy::spec::values::Moment;
 
-/// One execution of a sanctioned experiment. Its status tells all that happened.
+/// One execution of a sanctioned experiment. Its status records everything that happened.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -21,7 +21,7 @@ use crate::policy::spec::values::Moment;
     category = "firebreak",
     status = "ExperimentRunStatus",
     derive = "PartialEq",
-    doc = "One execution of a sanctioned experiment. Its status tells all that happened.",
+    doc = "One execution of a sanctioned experiment. Its status records everything that happened.",
     printcolumn = r#"{"name": "Experiment", "type": "string", "jsonPath": ".spec.experiment"}"#,
     printcolumn = r#"{"name": "Phase", "type": "string", "jsonPath": ".status.phase"}"#,
     printcolumn = r#"{"name": "Outcome", "type": "string", "jsonPath": ".status.outcome"}"#,
@@ -33,34 +33,34 @@ use crate::policy::spec::values::Moment;
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun",
-    "message": "what runs is not changed; make another run",
+    "message": "experiment and dryRun are immutable; create a new run",
 }, {
     "rule": "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick",
-    "message": "the tick is not changed; make another run",
+    "message": "tick is immutable once set; create a new run",
 }, {
     "rule": "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen",
-    "message": "what is frozen stays as it is",
+    "message": "frozen is immutable once set",
 }, {
     "rule": "!oldSelf.abort || self.abort",
-    "message": "an abort is not taken back",
+    "message": "abort cannot be unset",
 }]))]
 pub struct ExperimentRunSpec {
-    /// The sanctioned experiment, in the same namespace.
+    /// Name of the SanctionedExperiment, in the same namespace.
     #[schemars(length(min = 1, max = 63))]
     pub experiment: String,
-    /// The tick that it runs for; absent: somebody asked for it.
+    /// Scheduled time that the run was created for. Absent if the run was started manually.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tick: Option<Moment>,
-    /// The experiment as it was when the run was made; written by firebreak.
+    /// Snapshot of the experiment's spec when the run was created. Set by firebreak.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub frozen: Option<Box<SanctionedExperimentSpec>>,
-    /// `true`: everything is checked and nothing is injected.
+    /// If true, all checks are performed but nothing is injected.
     #[serde(default)]
     pub dry_run: bool,
-    /// `true`: it is to be aborted.
+    /// Set to true to abort the run.
     #[serde(default)]
     pub abort: bool,
-    /// Who agreed to it.
+    /// Name of the user who approved the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub approved_by: Option<String>,

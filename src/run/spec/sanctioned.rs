@@ -1,4 +1,4 @@
-//! SanctionedExperiment as its user writes it.
+//! The SanctionedExperiment custom resource.
 
 use kube::CustomResource;
 use schemars::JsonSchema;
@@ -12,7 +12,7 @@ use super::verbatim;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::values::{Count, Moment, Span};
 
-/// An experiment that may run by itself: what it does, to which database, when, and under which care.
+/// An experiment that may run unattended: its fault, target, schedule and safety checks.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -24,7 +24,7 @@ use crate::policy::spec::values::{Count, Moment, Span};
     category = "firebreak",
     status = "SanctionedExperimentStatus",
     derive = "PartialEq",
-    doc = "An experiment that may run by itself: what it does, to which database, when, and under which care.",
+    doc = "An experiment that may run unattended: its fault, target, schedule and safety checks.",
     printcolumn = r#"{"name": "Target", "type": "string", "jsonPath": ".status.target"}"#,
     printcolumn = r#"{"name": "Schedule", "type": "string", "jsonPath": ".spec.schedules[*].schedule"}"#,
     printcolumn = r#"{"name": "Suspended", "type": "boolean", "jsonPath": ".spec.suspend"}"#,
@@ -36,104 +36,113 @@ use crate::policy::spec::values::{Count, Moment, Span};
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "has(self.database) != has(self.workload)",
-    "message": "one of database and workload",
+    "message": "exactly one of database and workload must be set",
 }, {
     "rule": "has(self.template) != has(self.native)",
-    "message": "one of template and native",
+    "message": "exactly one of template and native must be set",
 }]))]
 pub struct SanctionedExperimentSpec {
-    /// What is expected to hold, a sentence.
+    /// A sentence that states the expected behaviour.
     #[schemars(length(min = 1, max = 1024))]
     pub hypothesis: String,
-    /// The database that it is aimed at.
+    /// The database to target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub database: Option<SubjectSpec>,
-    /// The workload that it is aimed at, where that is no database.
+    /// The workload to target, if the target is not a database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workload: Option<SubjectSpec>,
-    /// The chaos object of another tool, with `apiVersion`, `kind` and `spec`. Its selection is replaced by the pods that a run is pinned to.
+    /// Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
+    /// selector with the pods that the run is pinned to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(schema_with = "verbatim")]
     pub template: Option<Value>,
-    /// What firebreak does itself, without a chaos tool.
+    /// A fault that firebreak injects itself, without a chaos tool.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub native: Option<NativeSpec>,
-    /// Whom it may hit; absent: `Replicas`.
+    /// Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`.
     #[serde(default)]
     pub targets: TargetsWord,
-    /// When it runs; absent: only when somebody asks for it.
+    /// Schedules that start runs. Without any, the experiment runs only on request.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub schedules: Vec<TickSpec>,
-    /// How late a run may begin; absent: `5m`, at least `10s`.
+    /// Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub starting_deadline: Option<Span>,
-    /// What happens at a tick while another run is open; absent: `Forbid`.
+    /// Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
+    /// aborts the open run and starts a new one once it has closed, if that is within the starting
+    /// deadline. Defaults to `Forbid`.
     #[serde(default)]
     pub concurrency: ConcurrencyWord,
-    /// By up to how much the beginning of a run is put off, the same for the same tick; absent: not at all.
+    /// Maximum random delay added to the start of a run. A given tick always gets the same delay.
+    /// Defaults to no delay.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub jitter: Option<Span>,
-    /// The least time between the ticks of two runs on one database, or since one was made by hand; absent: twice the deadline of recovery, and at least `10m`.
+    /// Minimum time between two runs on the same database, measured from a run's tick, or from its
+    /// creation if it was started manually. Defaults to twice the recovery deadline, and at least
+    /// `10m`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub minimum_interval: Option<Span>,
-    /// `true`: no tick starts a run.
+    /// If true, ticks do not start runs.
     #[serde(default)]
     pub suspend: bool,
-    /// Whether a person has to agree; absent: `Never`.
+    /// Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
+    /// to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
+    /// before its starting deadline. Defaults to `Never`.
     #[serde(default)]
     pub approval: ApprovalWord,
-    /// What must hold before.
+    /// Checks that must pass before the fault is injected.
     #[serde(default)]
     pub preflight: PreflightSpec,
-    /// Whether a backup is made before; for databases alone.
+    /// Backup requirements before injection. Only for databases.
     #[serde(default)]
     pub backup: BackupSpec,
-    /// What must hold during it, else it is aborted.
+    /// Conditions that must hold while the fault is in effect. A breach aborts the run.
     #[serde(default)]
     pub safety: SafetySpec,
-    /// What recovery is, and by when.
+    /// Criteria and deadline for recovery.
     #[serde(default)]
     pub recovery: RecoverySpec,
-    /// How many closed runs are kept.
+    /// Number of closed runs to retain.
     #[serde(default)]
     pub history: HistorySpec,
-    /// After how many failures in a row ticks start nothing any more, until its spec is changed; absent: 1, 0: never. A run
-    /// that injects nothing is none.
+    /// Number of consecutive failed runs after which ticks start no more runs until the spec is
+    /// changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stop_after_failures: Option<u32>,
 }
 
 impl SanctionedExperimentSpec {
-    /// The database or workload that it is aimed at.
+    /// Returns the targeted database or workload.
     #[must_use]
     pub fn aimed_at(&self) -> Option<&SubjectSpec> {
         self.database.as_ref().or(self.workload.as_ref())
     }
 }
 
-/// A database or workload, named.
+/// Reference to a database or workload.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SubjectSpec {
-    /// Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`.
+    /// Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+    /// `Cluster.postgresql.cnpg.io`.
     #[schemars(length(min = 1, max = 253))]
     pub kind: String,
-    /// Name.
+    /// Name of the resource.
     #[schemars(length(min = 1, max = 253))]
     pub name: String,
-    /// Namespace; absent: that of the experiment.
+    /// Namespace of the resource. Defaults to the experiment's namespace.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
     pub namespace: Option<String>,
-    /// The part of it, such as a replica set, where one resource stands for several databases.
+    /// Part of the resource, such as a replica set, if one resource represents several databases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub unit: Option<String>,
 }
 
 impl SubjectSpec {
-    /// Its kind, and the API group of that where it is said.
+    /// Returns the kind, and the API group if one is specified.
     #[must_use]
     pub fn kind_and_group(&self) -> (&str, Option<&str>) {
         match self.kind.split_once('.') {
@@ -143,10 +152,10 @@ impl SubjectSpec {
     }
 }
 
-/// Whom an experiment may hit.
+/// Role of the members that an experiment may hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum TargetsWord {
-    /// Members that are not the primary, and cannot become it before the run is pinned.
+    /// Members that are not the primary and cannot become primary before the run is pinned.
     #[default]
     Replicas,
     /// The primary.
@@ -155,180 +164,191 @@ pub enum TargetsWord {
     Any,
 }
 
-/// When an experiment runs.
+/// A schedule on which an experiment runs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TickSpec {
     /// Five cron fields such as `0 10 * * 2`, a name such as `@weekly`, or `@every 24h`.
     #[schemars(length(min = 1, max = 256))]
     pub schedule: String,
-    /// IANA zone; absent: `UTC`.
+    /// IANA time zone. Defaults to `UTC`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub time_zone: Option<String>,
 }
 
-/// What happens at a tick while another run is open.
+/// Behaviour when a tick is due while another run is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum ConcurrencyWord {
-    /// The tick is skipped.
+    /// Skip the tick.
     #[default]
     Forbid,
-    /// The open run is aborted, and the tick starts a run once that is closed, if that is in time.
+    /// Abort the open run, and start a new one once it has closed, if that is within the starting
+    /// deadline.
     Replace,
 }
 
-/// Whether a person has to agree.
+/// Whether runs need a person's approval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum ApprovalWord {
-    /// Nobody has to.
+    /// No approval is needed.
     #[default]
     Never,
-    /// Once, for the experiment as it is written: annotation `firebreak.dev/approved` with its generation.
+    /// Once per generation of the spec, by setting the annotation `firebreak.dev/approved` to that
+    /// generation.
     Once,
-    /// For each run: `spec.approvedBy` of the run, before its starting deadline.
+    /// For each run, by setting its `spec.approvedBy` before the starting deadline.
     Required,
 }
 
-/// What must hold before an experiment.
+/// Checks that must pass before a fault is injected.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PreflightSpec {
-    /// How long the database must have been healthy, seen in samples; absent: `45s`.
+    /// Time for which the database must be observed as continuously healthy. Defaults to `45s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stable_for: Option<Span>,
-    /// How far replicas may lag behind, where anything tells; absent: `10s`. Once it is written, a run is skipped where
-    /// nothing does: that is known of a MariaDB that replicates.
+    /// Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
+    /// explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
+    /// replication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_lag: Option<Span>,
-    /// Probes that must succeed.
+    /// Probes that must succeed before injection.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub probes: Vec<ProbeSpec>,
 }
 
-/// Whether a backup is made before an experiment.
+/// Backup requirements before a fault is injected.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BackupSpec {
-    /// When; absent: `Never`.
+    /// Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
+    /// `maxAge`) or `Always`. Defaults to `Never`.
     #[serde(default)]
     pub before: BackupWord,
-    /// How old the newest backup may be, for `IfStale` and for `Never`; absent: `24h` for `IfStale`, any age for `Never`.
+    /// Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
+    /// default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
+    /// accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_age: Option<Span>,
 }
 
-/// When a backup is made before an experiment.
+/// Policy for taking a backup before a fault is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum BackupWord {
-    /// It is not.
+    /// Never take a backup.
     #[default]
     Never,
-    /// When the newest is too old.
+    /// Take a backup if the latest is too old.
     IfStale,
-    /// Before each run.
+    /// Take a backup before each run.
     Always,
 }
 
-/// What must hold during an experiment.
+/// Conditions that must hold while a fault is in effect.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SafetySpec {
-    /// How many members must be healthy beside those that it hits; absent: what the quorum of the database needs, for a workload 1.
+    /// Minimum number of healthy members, not counting those that are hit. Defaults to the quorum
+    /// of a database, and to 1 for a workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_healthy: Option<Count>,
-    /// How long no member may be writable; absent: `60s`.
+    /// Maximum time without a writable member. Defaults to `60s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_no_primary: Option<Span>,
-    /// Probes that must succeed.
+    /// Probes that must succeed while the fault is in effect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub probes: Vec<ProbeSpec>,
-    /// Figures that must stay within their bounds.
+    /// Metrics that must stay within their bounds.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub circuit_breakers: Vec<BreakerSpec>,
 }
 
-/// What recovery is, and by when.
+/// Criteria and deadline for recovery.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RecoverySpec {
-    /// By when, counted from `from`; absent: `120s`.
+    /// Time allowed for recovery, measured from the point set by `from`. Defaults to `120s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deadline: Option<Span>,
-    /// How long everything must have been good; absent: `30s`.
+    /// Time for which all checks must pass to count as recovered. Defaults to `30s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stable_for: Option<Span>,
-    /// How often it is looked at; absent: `15s`, or half the deadline where that is less.
+    /// Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
+    /// shorter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub poll: Option<Span>,
-    /// From when it is counted; absent: `Injection` for what takes pods down in an instant, `Revert` for all that lasts.
+    /// Point from which recovery is measured: the confirmed `Injection`, or the confirmed end of
+    /// the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
+    /// and to `Revert` for faults with a duration.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<ClockWord>,
-    /// Probes that must succeed beside the database itself.
+    /// Probes that must succeed, in addition to the health checks of the database.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub probes: Vec<ProbeSpec>,
 }
 
-/// From when recovery is counted.
+/// Point from which recovery time is measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum ClockWord {
-    /// From the confirmed injection.
+    /// The confirmed injection.
     Injection,
-    /// From the confirmed end of the fault.
+    /// The confirmed end of the fault.
     Revert,
 }
 
-/// How many closed runs are kept. Those by which failures in a row are counted stay beside them.
+/// Number of closed runs to retain. Runs that are needed to count consecutive failures are retained
+/// in addition.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct HistorySpec {
-    /// Of those that passed or were skipped; absent: 10.
+    /// Number of passed or skipped runs to retain. Defaults to 10.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passed: Option<u32>,
-    /// Of the others; absent: 10.
+    /// Number of runs with any other outcome to retain. Defaults to 10.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failed: Option<u32>,
 }
 
-/// What became of an experiment so far.
+/// Observed state of a sanctioned experiment.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SanctionedExperimentStatus {
-    /// The generation of the spec that this is about.
+    /// Generation of the spec that this status reflects.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
-    /// Whom it is aimed at, such as `PerconaXtraDBCluster percona/cluster1`.
+    /// The targeted database or workload, such as `PerconaXtraDBCluster percona/cluster1`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub target: Option<String>,
-    /// The newest tick that was dealt with, whether it started a run or not.
+    /// The latest tick that was processed, whether or not it started a run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_handled_tick: Option<Moment>,
-    /// The ticks to come.
+    /// Upcoming ticks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub next_ticks: Vec<Moment>,
-    /// How many ticks passed while nobody was there.
+    /// Number of ticks that were missed while the controller was not running.
     #[serde(default)]
     pub missed_ticks: u64,
-    /// Runs that are open.
+    /// Names of the runs that are not yet closed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub active: Vec<String>,
-    /// How the newest closed run ended.
+    /// Outcome of the most recent closed run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_outcome: Option<OutcomeWord>,
-    /// Why the newest tick started no run.
+    /// The most recent tick that started no run, and the reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_skip: Option<SkipStatus>,
-    /// How many runs failed in a row.
+    /// Number of consecutive failed runs.
     #[serde(default)]
     pub consecutive_failures: u32,
-    /// The generation of the spec at which failures began to be counted.
+    /// Generation of the spec for which `consecutiveFailures` is counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counted_generation: Option<i64>,
-    /// `Ready`: it is valid, and its ticks start runs.
+    /// Conditions of the experiment. `Ready` means that it is valid and that its ticks start runs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }
@@ -337,10 +357,10 @@ pub struct SanctionedExperimentStatus {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SkipStatus {
-    /// The tick.
+    /// Time of the tick.
     pub tick: Moment,
-    /// Why, for machines.
+    /// Machine-readable reason.
     pub reason: String,
-    /// Why, for people.
+    /// Human-readable message.
     pub message: String,
 }

@@ -1,4 +1,5 @@
-//! What an ExperimentRun tells of itself. All that a run is is here: whoever continues one reads nothing else.
+//! Status of an ExperimentRun. It holds the complete state of the run, so a new leader needs
+//! nothing else to continue it.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -8,268 +9,275 @@ use super::recovery::{RecoveryStatus, ResilienceMetrics, WorstStatus};
 use super::verbatim;
 use crate::policy::spec::values::Moment;
 
-/// Where a run is. A run only moves forward in this order.
+/// Phase of a run. Phases only advance, in this order.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize, JsonSchema,
 )]
 pub enum PhaseWord {
-    /// It exists.
+    /// The run was created and has not started.
     #[default]
     Pending,
-    /// What must hold before is looked at.
+    /// Pre-flight checks are being evaluated.
     Preflight,
-    /// A backup is made.
+    /// A backup is being taken.
     BackingUp,
-    /// Its victims are chosen and promised to it.
+    /// Victims are being selected and reserved.
     Reserving,
     /// The fault is being injected.
     Injecting,
     /// The fault is in effect.
     Active,
-    /// The fault is being ended, and what it left is removed.
+    /// The fault is being ended and cleaned up.
     Reverting,
-    /// Recovery is awaited.
+    /// The run is waiting for recovery.
     Verifying,
-    /// What was promised is given back.
+    /// Reservations are being released.
     Closing,
-    /// It is over.
+    /// The run is finished.
     Closed,
 }
 
-/// How a run ended.
+/// Outcome of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub enum OutcomeWord {
-    /// It recovered in time, and nothing was breached or lost.
+    /// The target recovered in time, with no breach and no data loss.
     Passed,
-    /// It recovered late or not, or something was lost.
+    /// The target recovered late or not at all, or data was lost.
     Failed,
-    /// It was ended before its time.
+    /// The fault was ended early.
     Aborted,
-    /// What happened cannot be told well enough.
+    /// The observations are insufficient to determine the result.
     Inconclusive,
-    /// Nothing was injected, by decision.
+    /// Nothing was injected, deliberately.
     Skipped,
-    /// Nothing was injected, by a failure.
+    /// Nothing was injected, because of an error.
     Error,
 }
 
-/// What a run tells of itself.
+/// Observed state of a run.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "!has(oldSelf.phase) || has(self.phase) && {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[self.phase] >= {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[oldSelf.phase]",
-    "message": "a run only goes forward",
+    "message": "phase cannot move backwards",
 }, {
     "rule": "!has(oldSelf.fence) || has(self.fence) && self.fence == oldSelf.fence",
-    "message": "the fence is written once",
+    "message": "fence is immutable once set",
 }, {
     "rule": "!has(oldSelf.pinned) || has(self.pinned) && self.pinned == oldSelf.pinned",
-    "message": "what is pinned is written once",
+    "message": "pinned is immutable once set",
 }, {
     "rule": "!has(oldSelf.epoch) || has(self.epoch) && self.epoch >= oldSelf.epoch",
-    "message": "the epoch does not go back",
+    "message": "epoch cannot decrease",
 }]))]
 pub struct ExperimentRunStatus {
-    /// Where it is.
+    /// Current phase. Phases only advance, from `Pending` to `Closed`.
     #[serde(default)]
     pub phase: PhaseWord,
-    /// How it ended.
+    /// Outcome of the run, once it is decided. `Skipped` and `Error` mean that nothing was
+    /// injected, deliberately or because of an error; `Error` is also used if the status was
+    /// tampered with.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outcome: Option<OutcomeWord>,
-    /// Why, for machines.
+    /// Machine-readable reason for the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Why, for people.
+    /// Human-readable explanation of the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// How often it changed.
+    /// Counter that is incremented on every change of this status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u64>,
-    /// When its phase began.
+    /// Time at which the current phase started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Moment>,
-    /// What was looked at before, and what was found.
+    /// Results of the pre-flight checks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
-    /// At how many looks in a row all of that was good.
+    /// Number of consecutive observations in which all pre-flight checks passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub good_looks: Option<u32>,
-    /// Since when all of that has been good without a break.
+    /// Time since which all pre-flight checks have passed continuously.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub good_since: Option<Moment>,
-    /// The backup that was made or found.
+    /// The backup that the run took, or the existing one that it accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupTaken>,
-    /// The pods that it may hit.
+    /// The pods that the run may hit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pinned: Option<Vec<PinnedPod>>,
-    /// How the members were before.
+    /// State of all members when the targets were chosen.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub before: Vec<MemberStatus>,
-    /// Whether it was told then who takes writes.
+    /// True if the primary was known when the targets were chosen.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub primary_told: bool,
-    /// The generation of the database's resource before.
+    /// `metadata.generation` of the database when the targets were chosen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub generation: Option<i64>,
-    /// What has to be put back, written before anything is changed.
+    /// Changes to revert when the fault ends. Recorded before anything is changed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undo: Vec<UndoStatus>,
-    /// The chaos object.
+    /// The chaos object that injects the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chaos_object: Option<ChaosObject>,
-    /// What a chaos object must carry to be taken for this run's.
+    /// Token that a chaos object must carry, in the annotation `firebreak.dev/fence`, to count as
+    /// this run's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fence: Option<String>,
-    /// The policies that permitted it: a digest of all that they and the exemptions say.
+    /// Digest of the policies and exemptions under which the run was allowed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub policies: Option<String>,
-    /// By when it must be injected.
+    /// Deadline for injecting the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inject_by: Option<Moment>,
-    /// When the fault was first asked for. What happens to its targets before is not its work.
+    /// Time at which injection was first requested. Earlier changes to the targets are not
+    /// attributed to the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub asked_at: Option<Moment>,
-    /// When the fault was seen to be in effect.
+    /// Time at which the fault was observed to be in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub injected_at: Option<Moment>,
-    /// When the fault ends by itself.
+    /// Time at which the fault is due to end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fault_ends_at: Option<Moment>,
-    /// What the watch has seen.
+    /// Observations made while the fault was in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub watch: Option<WatchStatus>,
-    /// The worst that was seen since the injection.
+    /// Worst values observed since injection.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub worst: Option<WorstStatus>,
-    /// How it is being ended.
+    /// Reason for ending the fault, and progress of the revert.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revert: Option<RevertStatus>,
-    /// How it recovered.
+    /// Progress and duration of the recovery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recovery: Option<RecoveryStatus>,
-    /// What it measured.
+    /// Measurements of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub metrics: Option<ResilienceMetrics>,
-    /// The share of what was looked at that was good, in percent.
+    /// Percentage of the run's checks that passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub score: Option<u32>,
-    /// What happened, oldest first.
+    /// Notable events of the run, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub timeline: Vec<Happening>,
 }
 
-/// Something that was looked at.
+/// Result of one pre-flight check.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CheckStatus {
-    /// What.
+    /// Name of the check.
     pub name: String,
-    /// What was found.
+    /// `Good`: passed. `Bad`: failed. `Waiting`: not passed yet, and awaited. `Unknown`: could not
+    /// be determined.
     pub result: ResultWord,
-    /// What was seen, for people.
+    /// Human-readable description of what was observed.
     pub seen: String,
-    /// When.
+    /// Time since which the check has had this result.
     pub at: Moment,
 }
 
-/// What was found.
+/// Result of a check or probe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum ResultWord {
-    /// It holds.
+    /// Passed.
     Good,
-    /// It does not.
+    /// Failed.
     Bad,
-    /// It may come to hold, and is awaited.
+    /// Not passed yet, and awaited.
     Waiting,
-    /// It cannot be told.
+    /// Could not be determined.
     Unknown,
 }
 
-/// A backup.
+/// The backup that a run relies on.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BackupTaken {
-    /// Its name, where the run asked for it.
+    /// Name of the backup, if the run requested it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// When it was finished.
+    /// Time at which the backup finished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub finished_at: Option<Moment>,
 }
 
-/// A pod that may be hit, and no other instance of it.
+/// A pod that the run may hit. A replacement with the same name may not be hit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PinnedPod {
-    /// Namespace.
+    /// Namespace of the pod.
     pub namespace: String,
-    /// Name.
+    /// Name of the pod.
     pub name: String,
-    /// Its uid.
+    /// UID of the pod.
     pub uid: String,
-    /// Whether it was the primary, or may have been.
+    /// Whether the pod was, or may have been, the primary when it was chosen.
     #[serde(default)]
     pub primary: bool,
-    /// The node that it ran on.
+    /// Node that the pod ran on.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub node: String,
 }
 
-/// A member, as it was.
+/// State of a member when the targets were chosen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MemberStatus {
-    /// Namespace.
+    /// Namespace of the pod.
     pub namespace: String,
-    /// Name.
+    /// Name of the pod.
     pub name: String,
-    /// Its uid.
+    /// UID of the pod.
     pub uid: String,
-    /// How often its containers had been restarted.
+    /// Total restart count of the pod's containers.
     #[serde(default)]
     pub restarts: u32,
-    /// Whether it was ready.
+    /// Whether the pod was ready.
     #[serde(default)]
     pub ready: bool,
-    /// Whether it was the primary, or may have been.
+    /// Whether the pod was, or may have been, the primary.
     #[serde(default)]
     pub primary: bool,
 }
 
-/// Something that has to be put back.
+/// A change to revert when the fault ends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct UndoStatus {
-    /// What is done.
+    /// Action that reverts the change. `Rank` restores a pod's deletion cost, `Scale` restores a
+    /// replica count, and `Uncordon` uncordons a node. `Delete` deletes a created object, and is no
+    /// longer written.
     pub what: UndoWord,
-    /// API version with the group.
+    /// API version of the object, including the group.
     pub api_version: String,
-    /// Kind.
+    /// Kind of the object.
     pub kind: String,
-    /// Namespace, empty where the kind has none.
+    /// Namespace of the object; empty for cluster-scoped kinds.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub namespace: String,
-    /// Name.
+    /// Name of the object.
     pub name: String,
-    /// The number of replicas, where it is scaled.
+    /// Replica count to restore, for `Scale`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replicas: Option<u32>,
-    /// Whether it was seen to be as before.
+    /// Whether the object was observed to be back in its original state.
     #[serde(default)]
     pub done: bool,
 }
 
-/// What is done to put something back.
+/// Action that reverts a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum UndoWord {
-    /// An object that was made is deleted. Runs do that by its label, and do not write this any more.
+    /// Delete an object that was created. No longer written: runs find such objects by their label.
     Delete,
-    /// A pod that was to go before the others of its Deployment ranks among them again.
+    /// Restore the deletion cost of a pod that was marked to be removed first from its Deployment.
     Rank,
-    /// A workload gets the number of replicas it had.
+    /// Restore the replica count of a workload.
     Scale,
-    /// A node is uncordoned.
+    /// Uncordon a node.
     Uncordon,
 }
 
@@ -277,81 +285,82 @@ pub enum UndoWord {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ChaosObject {
-    /// API version with the group.
+    /// API version of the object, including the group.
     pub api_version: String,
-    /// Kind.
+    /// Kind of the object.
     pub kind: String,
-    /// Namespace.
+    /// Namespace of the object.
     pub namespace: String,
-    /// Name.
+    /// Name of the object.
     pub name: String,
-    /// Its uid, once it was made.
+    /// UID of the object, once it has been created.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uid: Option<String>,
-    /// It, as it is to be made.
+    /// The full manifest to create.
     #[schemars(schema_with = "verbatim")]
     pub object: Value,
 }
 
-/// What the watch has seen while the fault was in effect.
+/// Observations made while the fault was in effect.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct WatchStatus {
-    /// When it last saw everything it needs.
+    /// Time of the last complete observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_sample: Option<Moment>,
-    /// What does not hold, and since when.
+    /// Safety conditions that are currently violated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub breaches: Vec<BreachStatus>,
-    /// Pods that were seen to be gone, restarted or unready for the fault.
+    /// Pods that were observed to be gone, restarted or not ready because of the fault.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hit: Vec<String>,
-    /// The instances that took the place of pinned pods, each as name and uid: one for each is what a fault may cost.
+    /// Pods that replaced pinned pods, each as name and UID. A fault may cause at most one
+    /// replacement per pinned pod.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub successors: Vec<String>,
 }
 
-/// Something that does not hold.
+/// A violated safety condition.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BreachStatus {
-    /// What, as the reason of an abort.
+    /// The condition, named by the reason with which it aborts the run.
     pub reason: String,
-    /// Since when.
+    /// Time at which the violation was first observed.
     pub since: Moment,
-    /// How often in a row.
+    /// Number of consecutive observations of the violation.
     pub samples: u32,
-    /// What was seen.
+    /// Human-readable description of what was observed.
     pub seen: String,
 }
 
-/// How a fault is being ended.
+/// Progress of ending a fault.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RevertStatus {
-    /// Why: `DurationOver`, or the reason of an abort.
+    /// Reason for ending the fault: `DurationOver`, or the reason of an abort.
     pub reason: String,
-    /// When that was decided.
+    /// Time at which the run decided to end the fault.
     pub requested_at: Moment,
-    /// When it was first tried to delete the chaos object, because it did not stop.
+    /// Time of the first attempt to delete the chaos object because it did not stop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deleted_at: Option<Moment>,
-    /// Since when it is stuck, and somebody has to look.
+    /// Time since which the revert is stuck and needs manual attention.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stuck_since: Option<Moment>,
-    /// When nothing of the fault was left.
+    /// Time at which nothing of the fault remained.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reverted_at: Option<Moment>,
 }
 
-/// Something that happened.
+/// One entry in the timeline of a run.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Happening {
-    /// When.
+    /// Time of the event.
     pub at: Moment,
-    /// In which phase.
+    /// Phase in which the event occurred.
     pub phase: PhaseWord,
-    /// What.
+    /// Human-readable description of the event.
     pub what: String,
 }

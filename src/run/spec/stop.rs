@@ -1,4 +1,4 @@
-//! EmergencyStop as its user writes it.
+//! The EmergencyStop custom resource.
 
 use kube::CustomResource;
 use schemars::JsonSchema;
@@ -8,7 +8,8 @@ use super::sanctioned::SubjectSpec;
 use crate::policy::spec::Selector;
 use crate::policy::spec::values::Moment;
 
-/// While it exists nothing starts in its scope, and what runs there is aborted. Deleting it releases.
+/// While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
+/// Delete it to lift the stop.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -19,7 +20,7 @@ use crate::policy::spec::values::Moment;
     category = "firebreak",
     status = "EmergencyStopStatus",
     derive = "PartialEq",
-    doc = "While it exists nothing starts in its scope, and what runs there is aborted.",
+    doc = "While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.",
     printcolumn = r#"{"name": "Reason", "type": "string", "jsonPath": ".spec.reason"}"#,
     printcolumn = r#"{"name": "Stopping", "type": "integer", "jsonPath": ".status.stopping"}"#,
     printcolumn = r#"{"name": "Stopped", "type": "integer", "jsonPath": ".status.stopped"}"#,
@@ -27,38 +28,39 @@ use crate::policy::spec::values::Moment;
 )]
 #[serde(rename_all = "camelCase")]
 pub struct EmergencyStopSpec {
-    /// Why.
+    /// Human-readable reason for the stop.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[schemars(length(max = 1024))]
     pub reason: String,
-    /// What it stops; absent: everything.
+    /// Experiments to stop. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scope: Option<ScopeSpec>,
 }
 
-/// What an EmergencyStop stops: what fits both.
+/// Scope of an EmergencyStop. An experiment must match both fields.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ScopeSpec {
-    /// Experiments that hit pods in namespaces with these labels; absent: in every namespace.
+    /// Selects experiments that hit pods in namespaces with these labels. Defaults to all
+    /// namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub namespaces: Option<Selector>,
-    /// Experiments that hit this database or workload; absent: every one.
+    /// Selects experiments that hit this database or workload. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub database: Option<SubjectSpec>,
 }
 
-/// What an EmergencyStop has stopped.
+/// Observed state of an EmergencyStop.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EmergencyStopStatus {
-    /// How many runs are being stopped.
+    /// Number of runs that are being stopped.
     #[serde(default)]
     pub stopping: u32,
-    /// How many were.
+    /// Number of runs that have been stopped.
     #[serde(default)]
     pub stopped: u32,
-    /// Since when it is in force.
+    /// Time since which the stop has been in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Moment>,
 }

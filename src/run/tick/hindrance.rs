@@ -1,4 +1,5 @@
-//! What keeps a tick from starting a run. Only the first reason is told, so all of them are in one place, in their order.
+//! Reasons that keep a tick from starting a run. Only the first is reported, so all of them are
+//! checked here, in order of precedence.
 
 use std::time::Duration;
 
@@ -7,16 +8,16 @@ use jiff::Timestamp;
 use super::{Circumstances, Timetable};
 use crate::run::spec::sanctioned::{ConcurrencyWord, SanctionedExperimentStatus};
 
-/// What keeps a tick from starting a run.
+/// A reason that keeps a tick from starting a run.
 pub(super) enum Hindrance {
-    /// It starts none: why, for machines and for people.
+    /// The tick is skipped, with a machine-readable reason and a human-readable message.
     Skip(&'static str, String),
-    /// Others have to end first.
+    /// The open runs must be aborted first.
     Others,
 }
 
 impl Timetable {
-    /// The first that holds.
+    /// Returns the first blocker that applies.
     pub(super) fn hindrance(
         &self,
         status: &SanctionedExperimentStatus,
@@ -26,7 +27,7 @@ impl Timetable {
         let skip = |reason, message: String| Some(Hindrance::Skip(reason, message));
         let late = elapsed(tick, now);
         if self.suspended {
-            return skip("Suspended", "it is suspended".to_owned());
+            return skip("Suspended", "the experiment is suspended".to_owned());
         }
         if let Some(why) = &around.stopped {
             return skip("EmergencyStop", why.clone());
@@ -35,7 +36,9 @@ impl Timetable {
             let deadline = self.starting_deadline;
             return skip(
                 "TooLate",
-                format!("{late:?} after its tick, {deadline:?} is allowed"),
+                format!(
+                    "{late:?} have passed since the tick, which exceeds the starting deadline of {deadline:?}"
+                ),
             );
         }
         if let Some(why) = &around.closed {
@@ -44,27 +47,28 @@ impl Timetable {
         let others = !around.open.is_empty();
         if others && self.concurrency == ConcurrencyWord::Forbid {
             let open = around.open.join(", ");
-            return skip("Concurrent", format!("{open} is open"));
+            return skip("Concurrent", format!("another run is still open: {open}"));
         }
         let failures = status.consecutive_failures;
         if self.stop_after_failures > 0 && failures >= self.stop_after_failures {
-            let message = format!("{failures} runs in a row failed; change its spec to go on");
+            let message = format!("consecutive failed runs: {failures}; change the spec to resume");
             return skip("StoppedAfterFailures", message);
         }
         let since = around.last_on_subject.map(|last| elapsed(last, tick));
         if let Some(since) = since.filter(|since| *since < self.minimum_interval) {
             let least = self.minimum_interval;
-            let message =
-                format!("the last run on it was for {since:?} before, {least:?} is the least");
+            let message = format!(
+                "the last run on this target was due {since:?} earlier; minimumInterval is {least:?}"
+            );
             return skip("TooSoon", message);
         }
         if around.unapproved {
             return skip(
                 "NotApproved",
-                "nobody has approved it as it is written".to_owned(),
+                "the current generation of the spec is not approved".to_owned(),
             );
         }
-        // Nothing is ended for a tick that would start nothing.
+        // Checked last, so that no run is aborted for a tick that would start nothing.
         others.then_some(Hindrance::Others)
     }
 }

@@ -1,8 +1,9 @@
-//! From a tick to a run, or to the reason why there is none: what Kubernetes does for its CronJobs, without
-//! what its own notes call gaps. The name of a run is a function of its tick, so that whoever makes it twice
-//! makes one; and every tick is dealt with once, also one that starts nothing.
+//! Decides whether a tick starts a run, or why it does not. This is what Kubernetes does for
+//! CronJobs, without the gaps that its own notes describe. A run's name is derived from its tick,
+//! so creating it twice yields one run. Every tick is processed exactly once, even if it starts
+//! nothing.
 //!
-//! When ticks are is told by the `timetable`, and what keeps one from starting a run by the `hindrance`.
+//! `timetable` computes the ticks, and `blocker` determines what keeps one from starting a run.
 
 mod timetable;
 mod hindrance;
@@ -17,58 +18,60 @@ use hindrance::Hindrance;
 
 pub use timetable::Timetable;
 
-/// How many ticks to come are told.
+/// Number of upcoming ticks listed in the status.
 const TOLD: usize = 5;
 
-/// How soon it is looked again whether those are closed that a run is to take the place of.
+/// Interval for checking whether the runs that are being replaced have closed.
 const ENDING: Duration = Duration::from_secs(5);
 
-/// What decides over a tick beside the timetable.
+/// Cluster state that affects whether a tick starts a run.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Circumstances {
-    /// Why nothing starts at all, by an EmergencyStop; a phrase.
+    /// Message of an EmergencyStop that prevents all runs.
     pub stopped: Option<String>,
-    /// The window of a policy that is closed, or closes before a run would be over; a phrase.
+    /// Description of a policy window that is closed, or that closes before a run would end.
     pub closed: Option<String>,
-    /// Its runs that are there.
+    /// Names of the experiment's existing runs.
     pub there: Vec<String>,
-    /// Those of them that are open.
+    /// Names of those runs that are not yet closed.
     pub open: Vec<String>,
-    /// For when the newest run of any experiment on its database was: its tick, or when it was made by hand.
+    /// Due time of the latest run of any experiment on the same database: its tick, or its creation
+    /// time if it was started manually.
     pub last_on_subject: Option<Timestamp>,
-    /// Whether it needs a person's word for its spec as it is, and has none.
+    /// Whether the current spec requires approval and has not received it.
     pub unapproved: bool,
 }
 
-/// What is to be done about the ticks of an experiment.
+/// Decision about the due ticks of an experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Turnout {
-    /// What is to be stored, once what is asked for was done.
+    /// Status to store after the action has been executed.
     pub status: SanctionedExperimentStatus,
-    /// What is asked for.
+    /// Action to execute.
     pub wanted: Wanted,
-    /// When to look again; none: when it is changed.
+    /// Time of the next reconcile; `None` to wait until the experiment changes.
     pub wake: Option<Timestamp>,
 }
 
-/// What a tick asks for.
+/// Action that a tick requires.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Wanted {
-    /// Nothing.
+    /// Do nothing.
     Nothing,
-    /// A run of this name for this tick. One of that name that is this experiment's is the same.
+    /// Create a run for this tick. If this experiment already has a run of that name, it is the
+    /// same run.
     Run {
-        /// Its name.
+        /// Name of the run.
         name: String,
-        /// Its tick.
+        /// Tick of the run.
         tick: Timestamp,
     },
-    /// These runs are to be aborted.
+    /// Abort these runs.
     Abort(Vec<String>),
 }
 
 impl Timetable {
-    /// What is to be done now.
+    /// Decides what to do about the ticks that are due at `now`.
     #[must_use]
     pub fn turn(
         &self,
@@ -89,7 +92,7 @@ impl Timetable {
         }
         let missed = self.missed(handled, tick);
         let name = self.run_name(tick);
-        // Who has made its run may not have come to note that down.
+        // The leader may have created the run without getting to record it in the status.
         let made = around.there.contains(&name);
         let hindrance = self.hindrance(&next, around, (tick, now));
         let wanted = match hindrance.filter(|_| !made) {
@@ -100,7 +103,8 @@ impl Timetable {
                 Wanted::Run { name, tick }
             }
             Some(Hindrance::Others) => {
-                // The tick is dealt with once they are closed, or when its deadline has passed.
+                // The tick is processed once those runs have closed, or when its deadline has
+                // passed.
                 let wake = now.saturating_add(ENDING).ok();
                 return turnout(next, Wanted::Abort(around.open.clone()), wake);
             }
@@ -118,7 +122,7 @@ impl Timetable {
         turnout(next, wanted, self.wake(now))
     }
 
-    /// The status with what is known without a tick.
+    /// Updates the status fields that do not depend on a due tick.
     fn refreshed(
         &self,
         status: &SanctionedExperimentStatus,
@@ -161,7 +165,7 @@ mod tests {
         format!("2026-10-{text}Z").parse().unwrap()
     }
 
-    /// Daily at ten.
+    /// Returns a timetable with a daily tick at 10:00 UTC.
     pub(super) fn daily() -> Timetable {
         let schedule = Schedule::parse("0 10 * * *", Dialect::Ours, &TimeZone::UTC).unwrap();
         Timetable {
@@ -316,7 +320,7 @@ mod tests {
             last_on_subject: Some(at("03T10:00:00")),
             ..Circumstances::default()
         };
-        // The last one was begun a little late.
+        // The previous run started slightly late.
         let turnout = timetable.turn(&handled("03T10:00:00"), &around, at("03T10:10:00"));
         assert!(matches!(turnout.wanted, Wanted::Run { .. }));
     }

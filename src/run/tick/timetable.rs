@@ -1,5 +1,5 @@
-//! When the ticks of an experiment are, and what follows from that alone: how its runs are called, and by how much each is
-//! put off.
+//! Computes the ticks of an experiment, and what follows from them alone: the names of its runs and
+//! the jitter of each.
 
 use std::time::Duration;
 
@@ -8,59 +8,59 @@ use jiff::Timestamp;
 use crate::calendar::Schedule;
 use crate::run::spec::sanctioned::ConcurrencyWord;
 
-/// More missed ticks are not counted: each is looked up in all schedules, and after a year of every minute nobody needs to
-/// know how many there were.
+/// Maximum number of missed ticks that are counted. Each one is looked up in all schedules, and the
+/// exact count is useless after, say, a year of a schedule that fires every minute.
 const COUNTED: u64 = 1_000;
 
-/// When an experiment runs, and how strictly.
+/// The schedules and scheduling policy of an experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Timetable {
-    /// Its name, on which those of its runs depend.
+    /// Name of the experiment, from which the names of its runs are derived.
     pub name: String,
-    /// Its uid, on which its jitter depends.
+    /// UID of the experiment, which seeds the jitter.
     pub uid: String,
-    /// When it was made: ticks before are none of its.
+    /// Creation time of the experiment. Earlier ticks are ignored.
     pub created: Timestamp,
-    /// The generation of its spec.
+    /// Generation of the experiment's spec.
     pub generation: i64,
-    /// Its schedules.
+    /// Parsed schedules.
     pub schedules: Vec<Schedule>,
-    /// How late a run may begin, what it is put off by included.
+    /// Maximum delay between a tick and the start of its run, including jitter.
     pub starting_deadline: Duration,
-    /// By up to how much a run is put off.
+    /// Maximum random delay of a run.
     pub jitter: Duration,
-    /// The least time between two runs on one database.
+    /// Minimum time between two runs on one database.
     pub minimum_interval: Duration,
-    /// What happens while another run is open.
+    /// Behaviour when another run is still open.
     pub concurrency: ConcurrencyWord,
-    /// Whether no tick starts a run.
+    /// Whether ticks are prevented from starting runs.
     pub suspended: bool,
-    /// After how many failures in a row ticks start nothing any more; 0: never.
+    /// Number of consecutive failures after which ticks start no more runs; 0 means no limit.
     pub stop_after_failures: u32,
 }
 
 impl Timetable {
-    /// The name of the run for a tick.
+    /// Returns the name of the run for a tick.
     #[must_use]
     pub fn run_name(&self, tick: Timestamp) -> String {
         format!("{}-{}", self.name, tick.as_second().div_euclid(60))
     }
 
-    /// By how much the run for a tick is put off: the same for the same tick, whoever asks.
+    /// Returns the jitter for a tick. It is deterministic, so all replicas agree on it.
     pub(super) fn delay(&self, tick: Timestamp) -> Duration {
         let most = self.jitter.as_secs();
         if most == 0 {
             return Duration::ZERO;
         }
         let bytes = self.uid.bytes().chain(tick.as_second().to_le_bytes());
-        // FNV-1a: it need only be spread out, and the same for ever.
+        // FNV-1a: the hash only needs to be well spread and to never change.
         let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
             (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
         });
         Duration::from_secs(hash % most.saturating_add(1))
     }
 
-    /// The ticks to come after an instant, of all schedules, each once.
+    /// Returns the next `count` distinct ticks after a timestamp, across all schedules.
     pub(super) fn next(&self, after: Timestamp, count: usize) -> Vec<Timestamp> {
         let mut all = Vec::new();
         let mut from = after;
@@ -78,19 +78,19 @@ impl Timetable {
         each.filter_map(|it| it.next_after(instant)).min()
     }
 
-    /// The latest tick up to now.
+    /// Returns the latest tick at or before `now`.
     pub(super) fn latest(&self, now: Timestamp) -> Option<Timestamp> {
         let each = self.schedules.iter();
         each.filter_map(|it| it.previous_before_or_at(now)).max()
     }
 
-    /// When the next tick starts its run, where nothing keeps it from that.
+    /// Returns the time at which the next tick starts its run, unless it is blocked.
     pub(super) fn wake(&self, now: Timestamp) -> Option<Timestamp> {
         let next = self.next_after(now)?;
         Some(next.saturating_add(self.delay(next)).unwrap_or(next))
     }
 
-    /// How many ticks passed between the one that was dealt with and this one.
+    /// Counts the ticks between the last processed one and `tick`.
     pub(super) fn missed(&self, handled: Timestamp, tick: Timestamp) -> u64 {
         let mut missed = 0;
         let mut from = handled;

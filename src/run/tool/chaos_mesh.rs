@@ -1,4 +1,4 @@
-//! Chaos Mesh: records per victim, and the phase that its controller steers them to.
+//! Reads Chaos Mesh state from the per-victim records and the controller's desired phase.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,8 @@ use crate::fault::{self, Lifetime, Surroundings};
 use crate::object::{Field, Object};
 use crate::run::observed::ToolState;
 
-/// Whether it acts in an instant: it is over once everybody was hit, and is never paused.
+/// Whether the fault is instantaneous. Such a fault is over once all targets were hit, and is never
+/// paused.
 fn is_instant(object: &Object) -> bool {
     let read = fault::read(object, Surroundings::NONE).ok().flatten();
     read.is_some_and(|it| {
@@ -35,11 +36,12 @@ pub(super) fn state(object: &Object) -> ToolState {
     let never = |it: &Field<'_>| it.get("injectedCount").integer().ok().flatten() == Some(0);
     match (is_instant(object), stopping) {
         (true, _) if all("Injected") => ToolState::Over,
-        // Its duration counts from when it was made: a controller that comes too late injects nothing.
+        // The duration counts from the object's creation, so a controller that comes too late
+        // injects nothing.
         (false, true) if all("Not Injected") && records.iter().all(never) => ToolState::Void,
         (false, true) if all("Not Injected") && fault::is_paused(object) => ToolState::Stopped,
         (false, true) if all("Not Injected") => ToolState::Over,
-        // What waits to be injected is injected first and recovered then.
+        // A record that is still waiting for injection is injected first and recovered afterwards.
         (false, true) => ToolState::InEffect,
         (false, false) if all("Injected") => ToolState::InEffect,
         (true, _) | (false, false) => ToolState::Beginning,

@@ -1,11 +1,11 @@
-//! What Kubernetes itself carries out: a Job acts as long as it runs.
+//! Faults that Kubernetes itself executes. A Job is in effect for as long as it runs.
 
 use serde_json::{Value, json};
 
 use crate::object::Object;
 use crate::run::observed::ToolState;
 
-/// What a Job says. Pods that wait for their node or their image do nothing yet.
+/// Returns the state of a Job. Pods that are waiting for a node or an image have no effect yet.
 pub(super) fn job(object: &Object) -> ToolState {
     let count = |map: &str, field: &str| {
         let count = object.root().get(map).get(field).integer();
@@ -14,7 +14,7 @@ pub(super) fn job(object: &Object) -> ToolState {
     let (active, ready) = (count("status", "active"), count("status", "ready"));
     let has = |condition: &str| object.has_condition(&[condition]);
     if has("Failed") {
-        ToolState::Failed("its Job failed".to_owned())
+        ToolState::Failed("the Job failed".to_owned())
     } else if has("Complete") || (has("Suspended") && active == 0) {
         ToolState::Over
     } else if ready > 0 && ready >= count("spec", "parallelism") {

@@ -1,11 +1,12 @@
-//! Litmus: the state that was asked of an engine, and the one that its operator tells.
+//! Reads Litmus state from the requested state of a ChaosEngine and the status that its operator
+//! reports.
 
 use serde_json::{Value, json};
 
 use crate::object::{Field, Object};
 use crate::run::observed::ToolState;
 
-/// What an experiment says that cannot be begun.
+/// Status values of an experiment that cannot start.
 const FAILED: [&str; 2] = ["ChaosExperiment Not Found", "Skipped"];
 
 pub(super) fn state(object: &Object) -> ToolState {
@@ -35,7 +36,7 @@ pub(super) fn state(object: &Object) -> ToolState {
     }
 }
 
-/// Its runner makes a Job of the experiment, and another one when it has died and comes back.
+/// The runner creates one Job for the experiment, and another each time it restarts after a crash.
 pub(super) fn jobs(object: &Object) -> Option<String> {
     object.uid().map(|uid| format!("chaosUID={uid}"))
 }

@@ -1,7 +1,9 @@
-//! What a tool says of a chaos object, and how the tool is told to end it.
+//! Reads the state that a chaos tool reports for a chaos object, and builds the patches that stop
+//! it.
 //!
-//! Conditions lie at their edges: those of Chaos Mesh say that all is recovered before anything was injected.
-//! So the records are read, and what they do not say is not over.
+//! Status conditions are misleading in edge cases: Chaos Mesh reports everything as recovered
+//! before anything was injected. This module reads the per-target records instead, and treats a
+//! fault as ongoing unless they show otherwise.
 
 mod chaos_mesh;
 mod kubernetes;
@@ -13,7 +15,7 @@ use super::observed::{Sighting, ToolState};
 use super::pin::{FENCE, RUN_UID};
 use crate::object::Object;
 
-/// How the chaos objects of one tool are read and ended.
+/// Functions that read and stop the chaos objects of one tool.
 struct Way {
     group: &'static str,
     kinds: &'static [&'static str],
@@ -23,7 +25,6 @@ struct Way {
     jobs: fn(&Object) -> Option<String>,
 }
 
-/// Every tool.
 const WAYS: [Way; 4] = [
     Way {
         group: "chaos-mesh.org",
@@ -44,7 +45,7 @@ const WAYS: [Way; 4] = [
     Way {
         group: "networking.k8s.io",
         kinds: &["NetworkPolicy"],
-        // A NetworkPolicy acts as long as it is there.
+        // A NetworkPolicy is in effect for as long as it exists.
         state: |_| ToolState::InEffect,
         stop: |_| None,
         force: |_| None,
@@ -69,7 +70,8 @@ fn way(object: &Object) -> Option<&'static Way> {
     WAYS.iter().find(|way| way.group == group && named(way))
 }
 
-/// What is seen of the chaos object of a run. Whether it was begun again tell its [`jobs`].
+/// Returns the state of a run's chaos object. To find out whether it was started again, count its
+/// [`jobs`].
 #[must_use]
 pub fn sighting(object: &Object, (run_uid, fence): (&str, Option<&str>)) -> Sighting {
     let own = object.label(RUN_UID) == Some(run_uid);
@@ -82,19 +84,21 @@ pub fn sighting(object: &Object, (run_uid, fence): (&str, Option<&str>)) -> Sigh
     }
 }
 
-/// The label of the Jobs by which its tool carries it out, one for each time that it is begun; none where it makes none.
+/// Returns the label selector of the Jobs that the tool creates, one each time it starts the fault;
+/// `None` if it creates no Jobs.
 #[must_use]
 pub fn jobs(object: &Object) -> Option<String> {
     way(object).and_then(|way| (way.jobs)(object))
 }
 
-/// The merge patch by which its tool is told to end it; none where only deletion does.
+/// Returns the merge patch that asks the tool to end the fault; `None` if only deletion ends it.
 #[must_use]
 pub fn stop(object: &Object) -> Option<Value> {
     way(object).and_then(|way| (way.stop)(object))
 }
 
-/// The merge patch that lets it go although its tool does not, for when the fault has died with its victims.
+/// Returns the merge patch that removes the object's finalizers when its tool does not. For use
+/// when the fault has died with its victims.
 #[must_use]
 pub fn force(object: &Object) -> Option<Value> {
     way(object).and_then(|way| (way.force)(object))
@@ -140,7 +144,7 @@ mod tests {
         assert_eq!(states, [ToolState::Over, ToolState::Stopped]);
     }
 
-    /// What is over after it was injected so often.
+    /// Returns the status of a finished object that was injected `times` times.
     fn counted(times: u64) -> Value {
         let mut status = records("Stop", &["Not Injected"]);
         status["experiment"]["containerRecords"][0]["injectedCount"] = json!(times);
@@ -284,7 +288,7 @@ mod tests {
             (
                 "Job",
                 json!({"conditions": [{"type": "Failed", "status": "True"}]}),
-                ToolState::Failed("its Job failed".to_owned()),
+                ToolState::Failed("the Job failed".to_owned()),
             ),
             ("NetworkPolicy", json!({}), ToolState::InEffect),
         ];
@@ -323,7 +327,7 @@ mod tests {
             json!({"metadata": {"annotations": {"experiment.chaos-mesh.org/pause": "true"}}});
         let network = chaos("NetworkChaos", &json!({"action": "delay"}), &json!({}));
         assert_eq!(stop(&network), Some(pause));
-        // Nothing stops what acts in an instant but its deletion.
+        // An instantaneous fault can only be stopped by deleting it.
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}});
         assert_eq!(stop(&chaos("PodChaos", &kill, &json!({}))), None);
         let engine = chaos("ChaosEngine", &json!({}), &json!({}));
