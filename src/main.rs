@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-// The allocator of musl has one lock for all threads. Other builds have this one too, so that the memory that tests measure
-// is that of the program that is released.
+// musl's allocator has a single lock for all threads. Other builds use mimalloc too, so that tests
+// measure the memory use of the released binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -1,4 +1,5 @@
-//! What was set, and where: a flag goes before a variable, and that before the file.
+//! Merges settings from their sources. Flags override environment variables, which override the
+//! file.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,19 +14,19 @@ use super::table::{Accepts, SETTINGS, STANDARD, Setting};
 use crate::calendar::parse_duration;
 use crate::yaml::{self, Positions};
 
-/// The units of bytes.
+/// Size suffixes and their multipliers.
 const UNITS: &[(&str, u64)] = &[("Mi", 1 << 20), ("Gi", 1 << 30)];
 
-/// Where a setting was set.
+/// Source of a setting's value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Origin {
-    /// Nowhere.
+    /// The built-in default.
     Default,
-    /// In the file, at this line and column.
+    /// The configuration file, with line and column.
     File(String),
-    /// In this variable.
+    /// An environment variable.
     Variable(String),
-    /// With this flag.
+    /// A command-line flag.
     Flag(String),
 }
 
@@ -40,31 +41,31 @@ impl fmt::Display for Origin {
     }
 }
 
-/// A value as it was set; one text, or several where it is a list.
+/// Unparsed value of a setting: one string, or several for a list.
 #[derive(Debug, Clone)]
 pub(super) struct Set {
     pub(super) texts: Vec<String>,
     pub(super) origin: Origin,
 }
 
-/// Where settings come from.
+/// Inputs from which the configuration is read.
 pub struct Sources<'s> {
-    /// The file: its name, and what it says.
+    /// Name and contents of the configuration file.
     pub file: Option<(&'s str, &'s str)>,
-    /// The value of a variable.
+    /// Looks up an environment variable.
     pub variable: &'s dyn Fn(&str) -> Option<String>,
-    /// The flags that were given, by key.
+    /// Flag values, by setting key.
     pub flags: &'s BTreeMap<&'static str, String>,
 }
 
-/// Everything that was set, and everything that is wrong with it.
+/// Merged, unparsed settings and the errors found so far.
 pub(super) struct Given {
     pub(super) set: BTreeMap<&'static str, Set>,
     pub(super) problems: Vec<String>,
 }
 
 impl Given {
-    /// What these sources say.
+    /// Merges the defaults with `sources`.
     pub(super) fn of(sources: &Sources<'_>) -> Self {
         let mut given = Self {
             set: BTreeMap::new(),
@@ -102,7 +103,7 @@ impl Given {
             (None, _) => {}
             (Some(Err(error)), _) => self.problems.push(format!("{name}:{error}")),
             (Some(Ok(_)), Some(_)) => {
-                let problem = format!("{name}: more than one document, expected one");
+                let problem = format!("{name}: expected one YAML document, found several");
                 self.problems.push(problem);
             }
             (Some(Ok(document)), None) => {
@@ -120,7 +121,7 @@ impl Given {
             if !value.is_null() {
                 let here = file.at(section);
                 self.problems
-                    .push(format!("{here}: {value}, expected keys and their values"));
+                    .push(format!("{here}: {value}, expected a mapping"));
             }
             return;
         };
@@ -147,11 +148,11 @@ impl Given {
         } else {
             let near = nearest(key);
             self.problems
-                .push(format!("{place}: \"{key}\" is not a setting{near}"));
+                .push(format!("{place}: unknown setting \"{key}\"{near}"));
         }
     }
 
-    /// The value of a text.
+    /// Returns a string setting.
     pub(super) fn text(&self, key: &str) -> String {
         let set = self.set.get(key);
         set.and_then(|set| set.texts.first())
@@ -159,17 +160,17 @@ impl Given {
             .unwrap_or_default()
     }
 
-    /// The value of a text that may be missing.
+    /// Returns a string setting, or `None` if it is empty.
     pub(super) fn optional(&self, key: &str) -> Option<String> {
         Some(self.text(key)).filter(|text| !text.is_empty())
     }
 
-    /// The value of a path that may be missing.
+    /// Returns an optional path.
     pub(super) fn path(&self, key: &str) -> Option<PathBuf> {
         self.optional(key).map(PathBuf::from)
     }
 
-    /// An address of HTTP that may be missing.
+    /// Parses an optional HTTP or HTTPS URL.
     pub(super) fn url(&mut self, key: &'static str) -> Option<String> {
         let is_one = |text: &str| {
             let address = text.parse::<Uri>().ok();
@@ -180,26 +181,26 @@ impl Given {
         self.parsed(key, read).filter(|text| !text.is_empty())
     }
 
-    /// The values of a list.
+    /// Returns a list setting.
     pub(super) fn texts(&self, key: &str) -> Vec<String> {
         self.set
             .get(key)
             .map_or_else(Vec::new, |set| set.texts.clone())
     }
 
-    /// A text that may not be missing.
+    /// Returns a string setting, and records an error if it is empty.
     pub(super) fn name(&mut self, key: &'static str) -> String {
         self.parsed(key, |text| (!text.is_empty()).then(|| text.to_owned()))
             .unwrap_or_default()
     }
 
-    /// An address.
+    /// Parses a socket address.
     pub(super) fn address(&mut self, key: &'static str) -> SocketAddr {
         self.parsed(key, |text| text.parse().ok())
             .unwrap_or(SocketAddr::from(([0, 0, 0, 0], 0)))
     }
 
-    /// A span of time, as long as its setting wants it at least.
+    /// Parses a duration and enforces the setting's minimum.
     pub(super) fn span(&mut self, key: &'static str) -> Duration {
         let setting = SETTINGS.iter().find(|setting| setting.key == key);
         let least = match setting.map(|setting| setting.accepts) {
@@ -211,7 +212,7 @@ impl Given {
         self.parsed(key, read).unwrap_or_default()
     }
 
-    /// A number of bytes.
+    /// Parses a size in bytes.
     pub(super) fn bytes(&mut self, key: &'static str) -> u64 {
         let read = |text: &str| {
             let mut units = UNITS.iter();
@@ -223,7 +224,7 @@ impl Given {
         self.parsed(key, read).unwrap_or_default()
     }
 
-    /// One of some words, as what it stands for.
+    /// Parses an enum setting by looking it up in `choices`.
     pub(super) fn word<T: Copy + Default>(&mut self, key: &'static str, words: &[(&str, T)]) -> T {
         let meant = |text: &str| words.iter().find(|(word, _)| *word == text);
         self.parsed(key, |text| meant(text).map(|(_, meaning)| *meaning))
@@ -248,7 +249,7 @@ impl Given {
     }
 }
 
-/// The file that is read.
+/// Configuration file, for error locations.
 struct File<'f> {
     name: &'f str,
     positions: &'f Positions,
@@ -274,7 +275,7 @@ fn is_section(key: &str) -> bool {
     })
 }
 
-/// The known key that is nearest, where one is near.
+/// Returns a "did you mean" hint with the closest known key, or an empty string if none is close.
 fn nearest(key: &str) -> String {
     let far = |known: &&Setting| strsim::osa_distance(key, known.key);
     let found = SETTINGS.iter().min_by_key(far);
@@ -284,7 +285,7 @@ fn nearest(key: &str) -> String {
     })
 }
 
-/// The texts that the file gives for a setting; none where it gives something else.
+/// Converts a value from the file to strings. Returns `None` if it has the wrong type.
 fn texts(setting: &Setting, value: &Value) -> Option<Vec<String>> {
     match (setting.accepts, value) {
         (Accepts::Texts, Value::Array(items)) => {
@@ -298,7 +299,7 @@ fn texts(setting: &Setting, value: &Value) -> Option<Vec<String>> {
     }
 }
 
-/// The texts of a flag, a variable or a default.
+/// Converts a flag, environment variable or default to strings, splitting lists at commas.
 fn split(setting: &Setting, text: &str) -> Vec<String> {
     match setting.accepts {
         Accepts::Texts => {

@@ -1,4 +1,4 @@
-//! The settings of `firebreak serve`.
+//! Configuration of `firebreak serve`.
 
 #![allow(
     clippy::disallowed_methods,
@@ -18,114 +18,115 @@ use given::Given;
 pub use given::Sources;
 pub use table::{Accepts, SETTINGS, Setting};
 
-/// Everything that can be set.
+/// Validated configuration of `firebreak serve`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Config {
-    /// Where the webhook listens.
+    /// Listen address of the webhooks.
     pub listen: SocketAddr,
-    /// Where the probes and the metrics listen.
+    /// Listen address of the health and metrics endpoints.
     pub ops: SocketAddr,
-    /// The namespace in which it runs.
+    /// Namespace that firebreak runs in.
     pub namespace: String,
-    /// The kubeconfig, where it is not the account of the pod.
+    /// Path of the kubeconfig. `None` uses the pod's ServiceAccount.
     pub kubeconfig: Option<PathBuf>,
-    /// The context of the kubeconfig, where it is not the current one.
+    /// Kubeconfig context. `None` uses the current context.
     pub context: Option<String>,
-    /// Where the certificate comes from.
+    /// Source of the serving certificate.
     pub certificates: Certificates,
-    /// The authority of those who call, where they are asked.
+    /// Path of the CA bundle that verifies client certificates. `None` disables client
+    /// authentication.
     pub client_authority: Option<PathBuf>,
-    /// Their names, where not any is good.
+    /// Names accepted in client certificates. Empty accepts any name.
     pub client_names: Vec<String>,
-    /// For how long the cluster may have been out of sight.
+    /// Maximum staleness of the watch cache.
     pub staleness: Duration,
-    /// How often what stands in the cluster is judged again; zero where it is not.
+    /// Interval between audits of existing objects. Zero disables audits.
     pub audit: Duration,
-    /// How it ends.
+    /// Graceful shutdown settings.
     pub drain: Drain,
-    /// What is logged.
+    /// Logging settings.
     pub log: Log,
-    /// The collector of spans, where there is one.
+    /// URL of the OTLP collector, if tracing is enabled.
     pub traces: Option<String>,
-    /// Accounts beside those that are known.
+    /// Accounts of chaos tools and database operators, in addition to the built-in ones.
     pub accounts: Accounts,
-    /// Where and how reviews are recorded, where they are.
+    /// Settings for recording admission reviews, if enabled.
     pub record: Option<Recording>,
 }
 
-/// Where the certificate comes from.
+/// Source of the serving certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Certificates {
-    /// It is made here.
+    /// firebreak issues the certificate from its own CA.
     SelfSigned {
-        /// The Secret in which it is kept.
+        /// Name of the Secret that stores the CA and the certificate.
         secret: String,
-        /// The Service whose name it has.
+        /// Name of the Service that the certificate is issued for.
         service: String,
-        /// The webhook configurations that are told of its authority.
+        /// Names of the webhook configurations whose `caBundle` receives the CA.
         webhooks: Vec<String>,
     },
-    /// It is in files.
+    /// The certificate is loaded from files.
     Files {
-        /// The certificate.
+        /// Path of the certificate chain.
         certificate: PathBuf,
-        /// Its key.
+        /// Path of the private key.
         key: PathBuf,
     },
 }
 
-/// How it ends.
+/// Graceful shutdown settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Drain {
-    /// For how long new connections are still accepted.
+    /// Time during which new connections are still accepted.
     pub delay: Duration,
-    /// For how long answers that are under way are waited for after that.
+    /// Time to wait for in-flight requests after `delay`.
     pub timeout: Duration,
 }
 
-/// What is logged.
+/// Logging settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Log {
-    /// The least.
+    /// Minimum level.
     pub level: Level,
-    /// How.
+    /// Output format.
     pub format: Format,
 }
 
-/// Where and how reviews are recorded.
+/// Settings for recording admission reviews.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Recording {
-    /// The folder.
+    /// Output directory.
     pub folder: PathBuf,
-    /// How many bytes its files may have together.
+    /// Maximum total size of the files, in bytes.
     pub most: u64,
-    /// Whether names are hashed.
+    /// Whether names are pseudonymized.
     pub hashed: bool,
 }
 
-/// The least that is logged.
+/// Minimum log level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Level {
-    /// What keeps it from working.
+    /// Failures that stop firebreak from working.
     Error,
-    /// What somebody should look at.
+    /// Problems that an administrator should investigate.
     Warn,
-    /// Verdicts, and what changes.
+    /// Verdicts and state changes.
     #[default]
     Info,
-    /// Connections.
+    /// Connection-level events.
     Debug,
     /// Everything.
     Trace,
 }
 
-/// How it is logged.
+/// Log output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Format {
-    /// For machines.
+    /// Machine-readable JSON.
     #[default]
     Json,
-    /// For people.
+    /// Human-readable text.
     Text,
 }
 
@@ -139,17 +140,17 @@ const LEVELS: &[(&str, Level)] = &[
 
 const FORMATS: &[(&str, Format)] = &[("Json", Format::Json), ("Text", Format::Text)];
 
-/// Settings that cannot be used: everything that is wrong with them.
+/// Invalid configuration, with one message for each problem.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{}", .0.join("\n  "))]
 pub struct Unusable(pub Vec<String>);
 
 impl Config {
-    /// What these sources say together.
+    /// Merges and validates the settings from `sources`.
     ///
     /// # Errors
-    /// When a key is unknown, a value is not what its setting accepts, or settings contradict each
-    /// other.
+    ///
+    /// Fails if a key is unknown, a value is invalid, or settings contradict each other.
     pub fn read(sources: &Sources<'_>) -> Result<Self, Unusable> {
         let mut given = Given::of(sources);
         let config = Self {
@@ -219,7 +220,8 @@ fn certificates(given: &mut Given) -> Certificates {
     }
 }
 
-/// Settings that say nothing without another are likely not meant so.
+/// Dependencies between settings: key, required key, and required value (empty for any). A setting
+/// that has no effect without another is probably a mistake.
 const NEEDS: &[(&str, &str, &str)] = &[
     ("certificates.certificate", "certificates.mode", "Files"),
     ("certificates.key", "certificates.mode", "Files"),
@@ -240,18 +242,18 @@ fn contradictions(given: &mut Given) {
         }
         let origin = given.set.get(key).map(|set| set.origin.to_string());
         given.problems.push(format!(
-            "{}: {key}: {text:?}, but {needed} is {found:?}, expected {}",
+            "{}: {key}: {text:?} is set, but {needed} is {found:?}, expected {}",
             origin.unwrap_or_default(),
             if value.is_empty() { "a value" } else { value }
         ));
     }
 }
 
-/// Every setting as it is in effect, as a file would say it, and where it was set.
+/// Renders the effective settings as a configuration file, with the origin of each in a comment.
 #[must_use]
 pub fn effective(sources: &Sources<'_>) -> String {
     let given = Given::of(sources);
-    // Writing to a text cannot fail.
+    // Writing to a `String` cannot fail.
     let mut page = String::new();
     let mut section = "";
     for setting in SETTINGS {

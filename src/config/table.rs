@@ -1,55 +1,56 @@
-//! The table of settings. Flags, variables, the file, its documentation and the help are read from it.
+//! Table of settings. Flags, environment variables, the configuration file, the documentation and
+//! the help text are all derived from it.
 
-/// What a setting accepts.
+/// Type of a setting's value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Accepts {
-    /// An address and a port.
+    /// An IP address and a port.
     Address,
-    /// A text.
+    /// A string.
     Text,
-    /// The path of a file.
+    /// A file path.
     Path,
-    /// An address of HTTP, with or without TLS.
+    /// An HTTP or HTTPS URL.
     Url,
-    /// Texts: a list in the file, with commas elsewhere.
+    /// A list of strings: a YAML sequence in the file, comma-separated elsewhere.
     Texts,
-    /// A span of time as Go writes it.
+    /// A duration in Go syntax.
     Span,
-    /// One of so many seconds at least.
+    /// A duration of at least this many seconds.
     AtLeast(u64),
-    /// A number of bytes.
+    /// A size in bytes.
     Bytes,
-    /// One of these words.
+    /// One of the listed values.
     Word(&'static [&'static str]),
 }
 
-/// One setting.
+/// Definition of one setting.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {
-    /// Its key in the file; a dot leads into a section.
+    /// Key in the configuration file. Dots separate nested sections.
     pub key: &'static str,
-    /// What it accepts.
+    /// Type of the value.
     pub accepts: Accepts,
-    /// Its value where it is not set, with commas where it is a list; none where it is empty.
+    /// Default value, comma-separated for lists. Empty means no default.
     pub default: &'static str,
-    /// What it means, a sentence.
+    /// Help text, ending with a period.
     pub says: &'static str,
 }
 
 impl Setting {
-    /// Its flag, without the dashes in front.
+    /// Returns the flag name, without the leading dashes.
     #[must_use]
     pub fn flag(&self) -> String {
         self.spelled('-')
     }
 
-    /// Its environment variable.
+    /// Returns the name of the environment variable.
     #[must_use]
     pub fn variable(&self) -> String {
         format!("FIREBREAK_{}", self.spelled('_').to_uppercase())
     }
 
-    /// The key with its words apart.
+    /// Returns the key in lower case, with its words joined by `separator`.
     fn spelled(&self, between: char) -> String {
         let mut spelled = String::new();
         for letter in self.key.chars() {
@@ -64,19 +65,19 @@ impl Setting {
 }
 
 impl Accepts {
-    /// What is accepted, in words.
+    /// Describes the accepted values, for errors and documentation.
     #[must_use]
     pub fn words(self) -> String {
         const SPAN: &str = "a duration, such as 20s or 2m";
         match self {
             Self::Address => "an address and a port, such as 0.0.0.0:9443".to_owned(),
-            Self::Text => "a text".to_owned(),
-            Self::Path => "the path of a file".to_owned(),
-            Self::Url => "an address, such as http://collector:4318".to_owned(),
-            Self::Texts => "a list of texts".to_owned(),
+            Self::Text => "a string".to_owned(),
+            Self::Path => "a file path".to_owned(),
+            Self::Url => "a URL, such as http://collector:4318".to_owned(),
+            Self::Texts => "a list of strings".to_owned(),
             Self::Span => SPAN.to_owned(),
             Self::AtLeast(seconds) => format!("{SPAN}; {seconds}s or more"),
-            Self::Bytes => "a number with Mi or Gi behind it, such as 256Mi".to_owned(),
+            Self::Bytes => "a size in Mi or Gi, such as 256Mi".to_owned(),
             Self::Word(words) => words.join(" or "),
         }
     }
@@ -96,163 +97,163 @@ const fn setting(
     }
 }
 
-/// Watches that would have to be heard of more often could not be kept up.
+/// Minimum of `staleness`, in seconds. Watches cannot be kept fresher than this.
 const SHORTEST_STALENESS: u64 = 10;
 
-/// Variables that say the same to every program, by key. Ours go before them.
+/// Standard environment variables, by setting key. The `FIREBREAK_*` variables take precedence.
 pub(super) const STANDARD: &[(&str, &str)] = &[("traces.endpoint", "OTEL_EXPORTER_OTLP_ENDPOINT")];
 
-/// Every setting, in the order in which they are shown.
+/// All settings, in display order.
 pub const SETTINGS: &[Setting] = &[
     setting(
         "listen",
         Accepts::Address,
         "0.0.0.0:9443",
-        "Where the webhook listens, over TLS.",
+        "Listen address of the admission webhooks (HTTPS).",
     ),
     setting(
         "ops",
         Accepts::Address,
         "0.0.0.0:9080",
-        "Where the probes and the metrics listen, without TLS.",
+        "Listen address of the health and metrics endpoints (plain HTTP).",
     ),
     setting(
         "namespace",
         Accepts::Text,
         "firebreak",
-        "The namespace in which it runs; its Secret and its Lease are there.",
+        "Namespace that firebreak runs in. It holds the certificate Secret and the leader Lease.",
     ),
     setting(
         "kubeconfig",
         Accepts::Path,
         "",
-        "The kubeconfig with which the API server is reached; without it, the account of the pod.",
+        "Path of the kubeconfig used to connect to the API server. If unset, the pod's ServiceAccount is used.",
     ),
     setting(
         "context",
         Accepts::Text,
         "",
-        "The context of the kubeconfig; without it, its current one.",
+        "Kubeconfig context to use. If unset, the current context is used.",
     ),
     setting(
         "certificates.mode",
         Accepts::Word(&["SelfSigned", "Files"]),
         "SelfSigned",
-        "Where the certificate comes from: made and renewed here, or files that somebody else keeps, such as cert-manager.",
+        "Source of the serving certificate: `SelfSigned` issues and renews it automatically, and `Files` loads one that is managed externally, for example by cert-manager.",
     ),
     setting(
         "certificates.secret",
         Accepts::Text,
         "firebreak-tls",
-        "SelfSigned: the Secret in which the authority and the certificate are kept.",
+        "Name of the Secret that stores the CA and the serving certificate, in mode `SelfSigned`.",
     ),
     setting(
         "certificates.service",
         Accepts::Text,
         "firebreak",
-        "SelfSigned: the Service by whose name the API server calls.",
+        "Name of the Service through which the API server calls the webhooks, in mode `SelfSigned`.",
     ),
     setting(
         "certificates.webhooks",
         Accepts::Texts,
         "firebreak",
-        "SelfSigned: the webhook configurations, validating and mutating, whose caBundle is kept.",
+        "Names of the validating and mutating webhook configurations whose `caBundle` is kept up to date, in mode `SelfSigned`.",
     ),
     setting(
         "certificates.certificate",
         Accepts::Path,
         "",
-        "Files: the certificate and those that vouch for it, PEM. It is read again when it changes.",
+        "Path of the PEM certificate chain, in mode `Files`. Reloaded on change.",
     ),
     setting(
         "certificates.key",
         Accepts::Path,
         "",
-        "Files: the key of the certificate, PEM. It is read again when it changes.",
+        "Path of the PEM private key, in mode `Files`. Reloaded on change.",
     ),
     setting(
         "clientAuthority",
         Accepts::Path,
         "",
-        "Whoever calls needs a certificate of one of these authorities, PEM; without it, anybody is answered.",
+        "Path of a PEM CA bundle. If set, clients must present a certificate signed by one of these CAs. If unset, clients are not authenticated.",
     ),
     setting(
         "clientNames",
         Accepts::Texts,
         "",
-        "With clientAuthority: the names of which the caller's certificate needs one; without them, any name.",
+        "Accepted client names: the client certificate must have one as its common name or as a DNS name. Requires a client CA. If unset, any name is accepted.",
     ),
     setting(
         "staleness",
         Accepts::AtLeast(SHORTEST_STALENESS),
         "2m",
-        "For how long the cluster may have been out of sight until all chaos is denied.",
+        "Maximum staleness of the watch cache. Beyond it, all chaos is denied.",
     ),
     setting(
         "audit",
         Accepts::Span,
         "10m",
-        "How often what stands in the cluster is judged again, also when no policy has changed; 0s turns audits off and removes their reports.",
+        "Interval at which existing objects are audited, even if no policy has changed. 0s disables audits and deletes their reports.",
     ),
     setting(
         "drain.delay",
         Accepts::Span,
         "5s",
-        "For how long new connections are accepted after the signal to end.",
+        "Time during which new connections are still accepted after a shutdown signal.",
     ),
     setting(
         "drain.timeout",
         Accepts::Span,
         "20s",
-        "For how long answers that are under way are waited for after that.",
+        "Time to wait for in-flight requests after the drain delay.",
     ),
     setting(
         "log.level",
         Accepts::Word(&["error", "warn", "info", "debug", "trace"]),
         "info",
-        "The least that is logged.",
+        "Minimum log level.",
     ),
     setting(
         "log.format",
         Accepts::Word(&["Json", "Text"]),
         "Json",
-        "How it is logged: for machines or for people.",
+        "Log output format.",
     ),
     setting(
         "traces.endpoint",
         Accepts::Url,
         "",
-        "The collector to which spans are sent, OTLP over HTTP; without it, there are none. OTEL_EXPORTER_OTLP_ENDPOINT says it too.",
+        "URL of the collector that receives spans, as OTLP over HTTP. If unset, tracing is disabled. Also read from OTEL_EXPORTER_OTLP_ENDPOINT.",
     ),
     setting(
         "accounts.tools",
         Accepts::Texts,
         "",
-        "Accounts of chaos tools' controllers beside those that are known, by their full names.",
+        "Full usernames of chaos tool controllers, in addition to the built-in ones.",
     ),
     setting(
         "accounts.operators",
         Accepts::Texts,
         "",
-        "Names of service accounts of database operators beside those that are known.",
+        "ServiceAccount names of database operators, in addition to the built-in ones.",
     ),
     setting(
         "record",
         Accepts::Path,
         "",
-        "The folder in which reviews are recorded, for `firebreak replay`; without it, none are.",
+        "Directory in which to record admission reviews for `firebreak replay`. If unset, recording is disabled.",
     ),
     setting(
         "recordSize",
         Accepts::Bytes,
         "256Mi",
-        "With record: how many bytes its files may have together. The oldest make way.",
+        "Maximum total size of the recording files. The oldest are deleted first.",
     ),
     setting(
         "recordNames",
         Accepts::Word(&["Plain", "Hashed"]),
         "Plain",
-        "With record: whether names are written down as they are, or hashed so that the files can be given to others.",
+        "Whether recordings keep names unchanged (`Plain`) or pseudonymize them (`Hashed`) so that the files can be shared.",
     ),
 ];
 

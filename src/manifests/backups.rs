@@ -1,8 +1,8 @@
-//! The configuration of the webhook that gives databases backups: which writes it is asked about.
+//! The MutatingWebhookConfiguration that adds backup defaults to databases.
 //!
-//! A database has to be able to be created whether we answer or not, so that it fails open unless somebody
-//! chooses otherwise. What it adds is the same each time, so that it may be asked again after others, such
-//! as an operator's own webhook, have changed the object.
+//! It fails open by default, because creating a database must not depend on firebreak. The patch is
+//! idempotent, so the webhook can be reinvoked after another one, such as an operator's, has
+//! changed the object.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +14,10 @@ use super::{NAME, annotations, labels};
 use crate::backup;
 use crate::k8s::resources::{ANY, Scope, of_kind};
 
-/// How long an answer is waited for: what is asked of the API server on the way may take two seconds.
+/// Webhook timeout. The handler's own API requests may take two seconds.
 const SECONDS: u32 = 5;
 
-/// One webhook.
+/// One mutating webhook.
 struct Entry {
     name: &'static str,
     operation: &'static str,
@@ -42,7 +42,7 @@ const ENTRIES: &[Entry] = &[
     },
 ];
 
-/// The configuration.
+/// Builds the MutatingWebhookConfiguration.
 #[must_use]
 pub fn injections(conditions: Conditions) -> Value {
     let entries = ENTRIES.iter().map(|entry| webhook(entry, conditions));
@@ -66,7 +66,7 @@ fn webhook(entry: &Entry, conditions: Conditions) -> Value {
     webhook
 }
 
-/// One rule for each API group. Every version is asked about: one that is not known gets a warning.
+/// Builds one rule per API group. All versions match, so that an unknown version gets a warning.
 fn rules(operation: &str) -> Value {
     let mut groups = BTreeMap::<&str, Vec<&str>>::new();
     for database in backup::kinds() {

@@ -1,48 +1,49 @@
-//! Match conditions: the requests that the API server need not ask us about.
+//! Match conditions, which let the API server skip the webhook for some requests.
 //!
-//! They say in CEL a part of what `judge::occasion` says, and never more: a request that one of them
-//! keeps away would pass before anything is looked up. So they are no policy, only less traffic. The validating webhooks
-//! trust no account by its name: controllers are recognized through `authorizer`.
+//! They express a subset of the request classification of `judge` in CEL: every request that they
+//! filter out would be allowed before any lookup. They only reduce traffic and carry no policy. The
+//! validating webhooks trust no user by name; they recognize controllers through `authorizer`.
 
 use crate::backup::OPT_OUT;
 use crate::fault;
 
-/// A condition, by its name. A request is put before the webhook when all of its entry hold.
+/// A match condition. The webhook is called only if all conditions of its entry are true.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Condition {
-    /// It is not a tool's controller that asks.
+    /// The user is not a chaos tool's controller.
     NotATool,
-    /// It is not a tool's controller that keeps its books.
+    /// The request is not a chaos tool's controller updating only status or finalizers.
     NotItsBooks,
-    /// It is not an operator of databases that asks.
+    /// The user is not a database operator.
     NotAnOperator,
-    /// It is not the cluster itself that asks.
+    /// The user is not a Kubernetes system component.
     NotTheCluster,
-    /// It is no internal object of Chaos Mesh that Chaos Mesh itself writes.
+    /// The request is not Chaos Mesh writing one of its internal objects.
     NotInternal,
-    /// The object is not on its way out.
+    /// The object is not being deleted.
     NotLeaving,
-    /// The object is not on its way out, or its spec changes on it.
+    /// The object is not being deleted, or its spec changes.
     NotLeavingAsItWas,
-    /// The pod is not on its way out.
+    /// The pod is not already terminating.
     NotGoing,
-    /// A NetworkPolicy, or its like, says that it is chaos.
+    /// A NetworkPolicy or similar object is labelled as chaos.
     DeclaredNetwork,
-    /// It does not.
+    /// A NetworkPolicy or similar object is not labelled as chaos.
     UndeclaredNetwork,
-    /// It says so, or is a NetworkPolicy.
+    /// The object is labelled as chaos or is a Kubernetes NetworkPolicy.
     UnderstoodNetwork,
-    /// A program says that it is chaos, and it is not the cluster that makes it.
+    /// A workload is labelled as chaos, is not created by a system component, and is not owned by a
+    /// database.
     DeclaredProgram,
-    /// It does not, or it is.
+    /// Negation of `DeclaredProgram`.
     UndeclaredProgram,
     /// The spec has changed.
     Changed,
-    /// The spec has changed, or labels by which a workload enrols for chaos.
+    /// The spec has changed, or the labels that opt a workload in to chaos.
     ChangedOrEnrolled,
     /// The taints have changed.
     Tainted,
-    /// The object does not ask to be left without backups.
+    /// The object has not opted out of backup defaults.
     NotOptedOut,
     /// An Argo workflow is labelled as chaos.
     DeclaredWorkflow,
@@ -51,7 +52,7 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Its name in the configuration.
+    /// Returns the name used in `matchConditions`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -76,7 +77,7 @@ impl Condition {
         }
     }
 
-    /// The expression.
+    /// Returns the CEL expression.
     #[must_use]
     pub fn expression(self) -> String {
         match self {
@@ -116,7 +117,7 @@ impl Condition {
     }
 }
 
-/// The cluster itself asks, as `fault::is_system_account` has it.
+/// Matches Kubernetes system components, like `fault::is_system_account`.
 const CLUSTER: &str = "request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || \
     request.userInfo.username.startsWith('system:kube-') || \
     request.userInfo.username.startsWith('system:node:')";
@@ -149,7 +150,8 @@ fn internal() -> String {
     )
 }
 
-/// The pods of a database may inherit a chaos label from its custom resource, and must start while firebreak is down.
+/// Matches workloads that are labelled as chaos. Database pods are excluded: they may inherit a
+/// chaos label from their custom resource, and must start while firebreak is down.
 fn declared_program() -> String {
     let groups: Vec<&str> = fault::DATABASE_RESOURCES
         .iter()
@@ -173,13 +175,13 @@ fn labelled(labels: &[&str]) -> String {
     )
 }
 
-/// Whether what stands at a path is another, or is there where it was not.
+/// Returns CEL that is true if the field at `path` was changed, added or removed.
 fn changed(path: &str) -> String {
     let (new, old) = (present("object", path), present("oldObject", path));
     format!("({new}) != ({old}) || ({new}) && object.{path} != oldObject.{path}")
 }
 
-/// Whether something stands at a path. Each part of the path has to be asked for.
+/// Returns CEL that is true if the field at `path` exists. Each segment needs its own `has()`.
 fn present(root: &str, path: &str) -> String {
     let mut at = root.to_owned();
     let mut parts = Vec::new();

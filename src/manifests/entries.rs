@@ -1,35 +1,36 @@
-//! The webhooks, one a row: which requests about which kinds, and what happens when nobody answers.
+//! Table of the validating webhooks: the operations and kinds that each matches, and its failure
+//! policy.
 //!
-//! Chaos is never urgent, so that creating it waits for an answer. Everything else goes on without
-//! one: a tool that may not save its records injects again, and the pods of a cluster have to start
-//! whether we do or not.
+//! Chaos is never urgent, so creating it fails closed. Everything else fails open: a tool that
+//! cannot save its status injects again, and pods must start even while firebreak is down.
 
 use super::conditions::Condition;
 use crate::fault;
 use crate::k8s::resources::Guard;
 
-/// One webhook of a configuration.
+/// One webhook in a configuration.
 #[derive(Debug)]
 pub struct Entry {
-    /// Its name, without our domain.
+    /// Name, without the domain suffix.
     pub name: &'static str,
-    /// `CREATE`, `UPDATE`, `DELETE`.
+    /// Operations to match: `CREATE`, `UPDATE` or `DELETE`.
     pub operations: &'static [&'static str],
-    /// Which kinds.
+    /// Classes of kinds to match.
     pub guards: &'static [Guard],
-    /// Whether a request fails when nobody answers.
+    /// Whether the webhook fails closed (`failurePolicy: Fail`).
     pub closed: bool,
-    /// How long an answer is waited for.
+    /// Timeout in seconds.
     pub seconds: u32,
-    /// What must hold of a request.
+    /// Match conditions.
     pub conditions: &'static [Condition],
-    /// The labels, any of which an object carries, where they alone say it.
+    /// Label keys of which an object must carry one. Used as object selectors if match conditions
+    /// are unsupported.
     pub labels: &'static [&'static str],
-    /// Whether the namespaces that a cluster starts from are left alone.
+    /// Whether the system namespaces and firebreak's own namespace are excluded.
     pub spares: bool,
 }
 
-/// A webhook without conditions.
+/// Defaults for an entry: fails open and has no match conditions.
 const ENTRY: Entry = Entry {
     name: "",
     operations: &[],
@@ -41,7 +42,7 @@ const ENTRY: Entry = Entry {
     spares: false,
 };
 
-/// Every webhook of the configuration that is always installed.
+/// Webhooks of the configuration that is always installed.
 pub const ENTRIES: &[Entry] = &[
     Entry {
         name: "create.chaos",
@@ -69,7 +70,7 @@ pub const ENTRIES: &[Entry] = &[
         labels: fault::PROGRAM_LABELS,
         ..ENTRY
     },
-    // The chaos that an unlabelled workflow carries still fails closed, when the workflow applies it.
+    // Chaos embedded in an unlabelled workflow still fails closed when the workflow applies it.
     Entry {
         name: "create.workflow",
         operations: &["CREATE"],
@@ -118,8 +119,8 @@ pub const ENTRIES: &[Entry] = &[
         labels: fault::PROGRAM_LABELS,
         ..ENTRY
     },
-    // Pods that controllers make are among these: a workload that was scaled to nothing when it was
-    // judged is judged again by its pods, and nothing else shows that it has been scaled up.
+    // Includes pods created by controllers. A workload that was scaled to zero when it was judged
+    // is judged again through its pods, which are the only sign that it was scaled up.
     Entry {
         name: "create.program",
         operations: &["CREATE"],
@@ -164,13 +165,13 @@ pub const ENTRIES: &[Entry] = &[
         guards: &[Guard::Rule, Guard::Sanction],
         closed: true,
         seconds: 5,
-        // Whoever deletes one in the foreground has a finalizer taken off it, for which nobody has to answer.
+        // Foreground deletion removes a finalizer, which must work while the webhook is down.
         conditions: &[Condition::NotLeavingAsItWas],
         ..ENTRY
     },
 ];
 
-/// The webhooks of the configuration that guards the deletion of pods, for those who ask for it.
+/// Webhooks of the optional configuration that guards pod deletion.
 pub const DELETIONS: &[Removal] = &[
     Removal {
         name: "delete.pod",
@@ -186,16 +187,16 @@ pub const DELETIONS: &[Removal] = &[
     },
 ];
 
-/// A way to take a pod away. Whoever deletes by name may hit the successor of a pod while an answer
-/// is waited for, so that there is little time for one.
+/// A webhook for one way of removing a pod. Its timeout is short, because a delete by name may hit
+/// the pod's replacement while the API server waits for the webhook.
 #[derive(Debug)]
 pub struct Removal {
-    /// Its name, without our domain.
+    /// Name, without the domain suffix.
     pub name: &'static str,
-    /// What is asked for.
+    /// Operation to match.
     pub operation: &'static str,
-    /// Of which resource.
+    /// Resource or subresource to match.
     pub resource: &'static str,
-    /// What must hold of a request.
+    /// Match conditions.
     pub conditions: &'static [Condition],
 }

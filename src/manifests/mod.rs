@@ -1,9 +1,9 @@
-//! What the API server is told of us: which requests it asks us about, and what we may do.
+//! Generates the webhook configurations and RBAC manifests.
 //!
-//! `resources` is the one table of every kind that is read or watched. `entries` says what is asked
-//! about them, `conditions` what need not be; from both come the `webhooks`, the
-//! `backups` from the databases that can be given backups, and the `rights` from
-//! what is watched.
+//! `k8s::resources` is the single table of all kinds that are read or watched. `entries` lists the
+//! requests that are intercepted and `conditions` filters them; `webhooks` is built from both.
+//! `backups` is derived from the database kinds that support backup defaults, and `rbac` from the
+//! watched kinds.
 
 pub mod conditions;
 pub mod entries;
@@ -13,18 +13,18 @@ pub mod rbac;
 
 use serde_json::{Value, json};
 
-/// The name of almost everything of ours in a cluster.
+/// Name of most of firebreak's objects in a cluster.
 pub const NAME: &str = "firebreak";
-/// The namespace in which we run.
+/// Namespace that firebreak runs in.
 pub const NAMESPACE: &str = "firebreak";
 
-/// The labels of every object of ours.
+/// Returns the labels common to all of firebreak's objects.
 fn labels() -> Value {
     json!({"app.kubernetes.io/name": NAME, "app.kubernetes.io/part-of": NAME})
 }
 
-/// The annotations of our webhook configurations. Without this one AKS has them ask about nothing in namespaces with
-/// the label `control-plane`, which whoever hides chaos could give to theirs.
+/// Returns the annotations of the webhook configurations. Without this one, AKS excludes namespaces
+/// labelled `control-plane` from the webhooks, and a user could add that label to bypass them.
 fn annotations() -> Value {
     json!({"admissions.enforcer/disabled": "true"})
 }

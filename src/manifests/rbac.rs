@@ -1,4 +1,4 @@
-//! What the program may do in the cluster: the least with which it works.
+//! firebreak's own RBAC rules, following least privilege.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,16 +13,16 @@ use crate::k8s::resources::{ANY, Guard, of_kind, resources};
 use crate::policy::spec::GROUP;
 use crate::run::pin;
 
-/// The label by which further kinds are added to what is watched.
+/// Label that aggregates a ClusterRole into firebreak's, so that more kinds can be watched.
 pub const AGGREGATE: &str = "firebreak.dev/aggregate-to-firebreak";
 
 const API: &str = "rbac.authorization.k8s.io/v1";
-/// The secrets of backup storages that may be asked about.
+/// Names of the backup storage Secrets that firebreak may read.
 pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 
 const WATCH: &[&str] = &["list", "watch"];
 
-/// The roles and their bindings, in the order in which they are applied.
+/// Returns the roles and bindings, in apply order.
 #[must_use]
 pub fn rights() -> Vec<Value> {
     let mut watch = role("ClusterRole", "firebreak-watch", &seen(WATCH));
@@ -48,7 +48,7 @@ pub fn rights() -> Vec<Value> {
     ]
 }
 
-/// What is watched, and our own kinds.
+/// Grants `verbs` on the watched kinds and on firebreak's own kinds.
 fn seen(verbs: &[&str]) -> Value {
     let mut groups = BTreeMap::<&str, BTreeSet<&str>>::new();
     let rules = resources().filter(|row| row.guard == Guard::Rule);
@@ -69,8 +69,8 @@ fn seen(verbs: &[&str]) -> Value {
     groups.into_iter().map(rule).collect()
 }
 
-/// What a live cluster is asked for by whoever only looks: what is watched, and the definitions of databases,
-/// which say what backups they can be given, and sanctioned experiments.
+/// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, and CRDs,
+/// whose schemas show which backup settings a database supports.
 fn viewed() -> Value {
     let definitions = rule(
         "apiextensions.k8s.io",
@@ -83,9 +83,9 @@ fn viewed() -> Value {
     watched.chain([definitions, experiments]).collect()
 }
 
-/// What is ours of the whole cluster. The authority goes into our own webhooks, and into no other;
-/// which kinds are defined tells what there is to watch; and people see the status of our kinds, and what was
-/// denied. SubjectAccessReviews recognize controllers.
+/// Cluster-wide rules of the webhook server. It injects the CA into its own webhook configurations
+/// only, watches CRDs to discover kinds, updates the status of its own kinds, and emits Events for
+/// denials. SubjectAccessReviews recognize controllers.
 fn webhooks() -> Value {
     let group = "admissionregistration.k8s.io";
     let names = [NAME, "firebreak-deletions"];
@@ -120,13 +120,13 @@ fn webhooks() -> Value {
     ])
 }
 
-/// The secrets of backup storages, by name, in every namespace: those that the shipped BackupDefaults
-/// name. Kubernetes has no right to see that a secret is there without seeing what is in it.
+/// Grants `get`, in all namespaces, on the storage Secrets that the shipped BackupDefaults name.
+/// RBAC cannot allow checking that a Secret exists without allowing reading it.
 fn secrets() -> Value {
     json!([named(rule("", &["secrets"], &["get"]), BACKUP_SECRETS)])
 }
 
-/// The objects that make backups beside databases, in every namespace.
+/// Rules for the backup objects that are created alongside databases, in all namespaces.
 fn companions() -> Value {
     let verbs = ["create", "delete", "patch"];
     let kinds = backup::COMPANIONS.iter();
@@ -135,8 +135,8 @@ fn companions() -> Value {
         .collect()
 }
 
-/// The kinds of sanctioned experiments, what is told of them, and the members of what they are aimed at. Nothing
-/// can be injected with that.
+/// Rules for the kinds of sanctioned experiments, their status and Events, and their target pods.
+/// They do not allow injecting faults.
 fn experiments() -> Value {
     let group = "firebreak.dev";
     let told = [
@@ -158,8 +158,8 @@ fn experiments() -> Value {
     ])
 }
 
-/// What sanctioned experiments inject, and what they put back, in every namespace. It is bound by nobody but
-/// whoever wants firebreak to run experiments.
+/// Rules for injecting and reverting the faults of sanctioned experiments, in all namespaces. The
+/// role is not bound by default: an administrator binds it to let firebreak run experiments.
 fn injections() -> Value {
     let made = ["create", "delete", "get", "patch"];
     let mut rules = vec![
@@ -181,14 +181,15 @@ fn injections() -> Value {
     Value::Array(rules)
 }
 
-/// The reports of audits, in whichever API of reports there is. A right to create cannot be held to those of ours.
+/// Rules for audit reports, in each supported report API. RBAC cannot restrict `create` to
+/// firebreak's own reports.
 fn reports() -> Value {
     let verbs = ["create", "delete", "list", "update"];
     let rule = |it: &Dialect| rule(it.group, &it.kinds.map(|(_, plural)| plural), &verbs);
     DIALECTS.iter().map(rule).collect()
 }
 
-/// A rule for the kinds of each group.
+/// Builds one rule per API group.
 fn by_group(
     kinds: impl Iterator<Item = (&'static str, &'static str)>,
     verbs: &[&str],
@@ -205,7 +206,7 @@ fn by_group(
     groups.into_iter().map(rule).collect()
 }
 
-/// What is written in our own namespace. A right to create cannot be held to a name.
+/// Rules for firebreak's own namespace. RBAC cannot restrict `create` by resource name.
 fn kept() -> Value {
     let group = "coordination.k8s.io";
     json!([
@@ -233,7 +234,7 @@ fn named(mut rule: Value, names: &[&str]) -> Value {
     rule
 }
 
-/// The role that the cluster fills with the rules of all that carry the label.
+/// Builds the ClusterRole that aggregates all roles labelled with `AGGREGATE_LABEL`.
 fn gathered() -> Value {
     let mut role = role("ClusterRole", NAME, &Value::Null);
     if let Some(role) = role.as_object_mut() {

@@ -1,4 +1,4 @@
-//! The configurations of our webhooks, as manifests.
+//! Builds the ValidatingWebhookConfigurations.
 
 use std::collections::BTreeMap;
 
@@ -10,20 +10,20 @@ use super::{NAME, NAMESPACE, annotations, labels};
 use crate::fault::NEGATIVE_VALUES;
 use crate::k8s::resources::{ANY, Guard, Resource, Scope, resources};
 
-/// The end of the name of each of our webhooks, which has to be a domain.
+/// Suffix of all webhook names, which must be fully qualified.
 pub const DOMAIN: &str = "firebreak.dev";
 
-/// Whether the API server knows match conditions: from 1.30 on, and from 1.28 where they are not
-/// switched off. Without them every request is put before the webhook, which says the same.
+/// Whether the API server supports `matchConditions`: always from 1.30, and from 1.28 unless they
+/// are disabled. Without them every request reaches the webhook, which makes the same decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Conditions {
-    /// It does.
+    /// Match conditions are supported.
     Known,
-    /// It does not.
+    /// Match conditions are not supported.
     Unknown,
 }
 
-/// The configuration that is always installed.
+/// Builds the configuration that is always installed.
 #[must_use]
 pub fn webhooks(conditions: Conditions) -> Value {
     let entries = ENTRIES.iter().flat_map(|entry| match conditions {
@@ -33,7 +33,7 @@ pub fn webhooks(conditions: Conditions) -> Value {
     configuration(NAME, &entries.collect::<Vec<_>>())
 }
 
-/// The configuration that guards the deletion of pods.
+/// Builds the optional configuration that guards pod deletion.
 #[must_use]
 pub fn deletions(conditions: Conditions) -> Value {
     let entries = DELETIONS.iter().map(|removal| {
@@ -53,7 +53,7 @@ pub fn deletions(conditions: Conditions) -> Value {
     configuration("firebreak-deletions", &entries.collect::<Vec<_>>())
 }
 
-/// The rules of an entry: one for each group, version and scope.
+/// Builds the rules of an entry, one per group, version and scope.
 #[must_use]
 pub fn rules(entry: &Entry) -> Value {
     let mut rules = BTreeMap::<(&str, Scope), Vec<&str>>::new();
@@ -73,15 +73,16 @@ pub fn rules(entry: &Entry) -> Value {
     rules.into_iter().map(rule).collect()
 }
 
-/// The resources of these guards; of a group that is covered whole, that alone.
+/// Returns the resources of `guards`. For a group that has a wildcard row, only that row is
+/// returned.
 fn covered(guards: &[Guard]) -> impl Iterator<Item = Resource> {
     let whole = |group: &str| resources().any(|row| row.group == group && row.plural == ANY);
     let guarded = resources().filter(|row| guards.contains(&row.guard));
     guarded.filter(move |row| row.plural == ANY || !whole(row.group))
 }
 
-/// Which versions are asked about. The kinds of Kubernetes are read as `v1` has them, into which the
-/// API server converts the others. Of other groups every version: one that is not known is refused.
+/// Returns the API version to match. Built-in kinds are read as `v1`, to which the API server
+/// converts other versions. Other groups match all versions, so that an unknown version is denied.
 fn version(group: &str) -> &'static str {
     match group {
         "" | "apps" | "batch" | "networking.k8s.io" => "v1",
@@ -104,8 +105,8 @@ pub(super) fn rule(
     })
 }
 
-/// The entry as it can be written without conditions: what labels say, selectors can say, each of
-/// them in a webhook of its own.
+/// Builds the webhooks of an entry without match conditions. Label conditions become object
+/// selectors, with one webhook per label.
 fn plain(entry: &Entry) -> Vec<Value> {
     if entry.labels.is_empty() {
         return vec![webhook(entry, &[])];
@@ -131,9 +132,9 @@ fn webhook(entry: &Entry, conditions: &[Condition]) -> Value {
     webhook
 }
 
-/// Everything but the namespaces without which nothing starts, and our own. Whoever may make pods
-/// there has the cluster, or us, in hand; chaos objects and what says that it is chaos are judged there
-/// too.
+/// Returns a selector that excludes the system namespaces needed for cluster startup, and
+/// firebreak's own. A user who can create pods there already controls the cluster or firebreak.
+/// Chaos objects and objects labelled as chaos are still judged there.
 pub(super) fn spared() -> Value {
     let values = ["kube-node-lease", "kube-system", NAMESPACE];
     json!({"matchExpressions": [{
@@ -154,7 +155,7 @@ fn validation(name: &str, rules: &Value, closed: bool, seconds: u32) -> Value {
     webhook
 }
 
-/// A webhook, but for what else it does.
+/// Builds the fields common to validating and mutating webhooks.
 pub(super) fn call((name, path): (&str, &str), rules: &Value, closed: bool, seconds: u32) -> Value {
     json!({
         "name": format!("{name}.{DOMAIN}"),

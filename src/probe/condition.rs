@@ -1,4 +1,4 @@
-//! A condition in the status of an object, as controllers write it.
+//! Probe that checks a status condition of an object.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -12,12 +12,12 @@ use super::secrets::{named, why};
 use super::window::{Told, Wrong};
 use crate::run::spec::probe::ConditionProbeSpec;
 
-/// An object whose condition is looked at.
+/// Probe for one condition of one object.
 pub(super) struct Standing {
     client: Client,
     spec: ConditionProbeSpec,
     namespace: String,
-    /// Where its kind is found, once that is known.
+    /// Cached discovery result for the object's kind.
     resource: Mutex<Option<(ApiResource, Scope)>>,
 }
 
@@ -48,7 +48,7 @@ impl Standing {
         };
         let ConditionProbeSpec { kind, name, .. } = &self.spec;
         let object = api.get(name).await;
-        object.map_err(|error| format!("{kind} {name:?} cannot be read: {}", why(&error)))
+        object.map_err(|error| format!("failed to get {kind} {name:?}: {}", why(&error)))
     }
 
     async fn resource(&self) -> Result<(ApiResource, Scope), String> {
@@ -65,11 +65,11 @@ impl Standing {
         } = &self.spec;
         let version: GroupVersion = api_version
             .parse()
-            .map_err(|_| format!("{api_version:?} is no API version"))?;
+            .map_err(|_| format!("invalid apiVersion {api_version:?}"))?;
         api_version.split('/').try_for_each(named)?;
         let found = pinned_kind(&self.client, &version.with_kind(kind)).await;
-        let (resource, about) =
-            found.map_err(|error| format!("{api_version} {kind} is not known: {}", why(&error)))?;
+        let (resource, about) = found
+            .map_err(|error| format!("failed to discover {api_version} {kind}: {}", why(&error)))?;
         let found = (resource, about.scope);
         let mut kept = self.resource.lock().unwrap_or_else(PoisonError::into_inner);
         *kept = Some(found.clone());
@@ -77,19 +77,19 @@ impl Standing {
     }
 }
 
-/// What the newest condition of that type says.
+/// Compares the newest condition of the configured type with the expected status.
 fn said(spec: &ConditionProbeSpec, object: &Value) -> Told {
     let conditions = object["status"]["conditions"].as_array();
     let conditions = conditions.map_or(&[][..], Vec::as_slice);
-    // Some controllers append to a history, so that the last one counts.
+    // Some controllers append to a history of conditions, so the last one counts.
     let mut newest = conditions.iter().rev();
     let Some(condition) = newest.find(|it| it["type"] == spec.of_type.as_str()) else {
         return Err(Wrong::Failed(format!(
-            "there is no condition {}",
+            "condition {} not found",
             spec.of_type
         )));
     };
-    let status = condition["status"].as_str().unwrap_or("nothing");
+    let status = condition["status"].as_str().unwrap_or("unset");
     let wanted = spec.status.as_deref().unwrap_or("True");
     let seen = format!("{} is {status}", spec.of_type);
     if status == wanted {
@@ -133,10 +133,7 @@ mod tests {
             json!([]),
             json!([{"type": "Other", "status": "True"}]),
         ] {
-            assert_eq!(
-                told(None, &none).unwrap_err(),
-                "there is no condition Ready"
-            );
+            assert_eq!(told(None, &none).unwrap_err(), "condition Ready not found");
         }
     }
 

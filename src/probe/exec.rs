@@ -1,4 +1,5 @@
-//! A command in a pod, which ends with 0. What it prints is not read: it may be anything.
+//! Probe that runs a command in a pod and expects exit code 0. The output is discarded, because it
+//! may contain anything.
 
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -16,7 +17,7 @@ use crate::run::observed::Member;
 use crate::run::spec::probe::ExecSpec;
 use crate::run::spec::sanctioned::TargetsWord;
 
-/// The members of a database or workload, as they were last seen.
+/// Last observed members of a database or workload.
 #[derive(Clone, Default)]
 pub(super) struct Members(Arc<Mutex<Vec<Member>>>);
 
@@ -26,7 +27,7 @@ impl Members {
         members.clone_into(&mut all);
     }
 
-    /// The first by name that is ready.
+    /// Returns the first ready member, by name, that matches `role`.
     fn first(&self, word: TargetsWord) -> Option<Member> {
         let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let fits = |it: &&Member| match word {
@@ -40,7 +41,7 @@ impl Members {
     }
 }
 
-/// A command.
+/// Probe that runs a command in a member pod.
 pub(super) struct Exec {
     pub(super) spec: ExecSpec,
     pub(super) client: Client,
@@ -59,16 +60,15 @@ impl Exec {
         };
         let pod = member.name;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), &member.namespace);
-        // The API server chooses none of several.
+        // The API server does not choose a default among several containers.
         let own = Some(member.container).filter(|it| !it.is_empty());
         let params = AttachParams {
             container: self.spec.container.clone().or(own),
             ..AttachParams::default()
         };
         let process = pods.exec(&pod, &self.spec.command, &params).await;
-        let mut process = process.map_err(|error| {
-            Wrong::Failed(format!("nothing can be run in {pod}: {}", why(&error)))
-        })?;
+        let mut process = process
+            .map_err(|error| Wrong::Failed(format!("failed to exec in {pod}: {}", why(&error))))?;
         let status = process.take_status();
         let (out, err) = (process.stdout(), process.stderr());
         let status = async {
@@ -77,7 +77,7 @@ impl Exec {
                 None => None,
             }
         };
-        // What is not taken away stops the command; its end is told by its status alone.
+        // Unread output would block the command. Only the status signals that it has exited.
         let output = async {
             join(drained(out), drained(err)).await;
             pending::<Infallible>().await
@@ -95,21 +95,20 @@ async fn drained(output: Option<impl AsyncRead + Unpin>) {
     }
 }
 
-/// How it ended. An end that is not told is none.
+/// Converts the exec status to a result. A missing status is a failure.
 fn ended(pod: &str, status: Option<Status>) -> Told {
     let Some(status) = status else {
-        return Err(Wrong::Failed(format!(
-            "the connection to {pod} was cut off"
-        )));
+        return Err(Wrong::Failed(format!("lost the exec connection to {pod}")));
     };
     if status.status.as_deref() == Some("Success") {
-        return Ok(format!("0 in {pod}"));
+        return Ok(format!("exit code 0 in {pod}"));
     }
     let causes = status.details.and_then(|it| it.causes).unwrap_or_default();
     let mut causes = causes.into_iter();
     let code = causes.find(|it| it.reason.as_deref() == Some("ExitCode"));
-    let code = code.and_then(|it| it.message).or(status.reason);
-    let code = code.unwrap_or_else(|| "an end of no known kind".to_owned());
+    let code = code.and_then(|it| it.message);
+    let code = code.map(|it| format!("exit code {it}")).or(status.reason);
+    let code = code.unwrap_or_else(|| "unknown exit status".to_owned());
     Err(Wrong::Failed(format!("{code} in {pod}")))
 }
 
@@ -166,7 +165,7 @@ mod tests {
         };
         assert_eq!(
             ended("pg-0", Some(failed)),
-            Err(Wrong::Failed("2 in pg-0".to_owned()))
+            Err(Wrong::Failed("exit code 2 in pg-0".to_owned()))
         );
     }
 }

@@ -1,4 +1,4 @@
-//! A GET that is answered as it should be.
+//! Probe that sends an HTTP GET and checks the response.
 
 use http::Request;
 
@@ -7,7 +7,7 @@ use super::window::{Told, Wrong};
 use crate::run::spec::probe::HttpSpec;
 use crate::tls::http_client::{Page, fetch};
 
-/// A page that is asked for.
+/// Probe for one URL.
 pub(super) struct Http {
     spec: HttpSpec,
     secrets: Secrets,
@@ -23,7 +23,7 @@ impl Http {
         }
     }
 
-    /// Reads the authority, if there is one of its own.
+    /// Loads the custom CA certificate, if one is configured.
     pub(super) async fn prepare(&self) -> Result<(), String> {
         let read = async {
             match &self.spec.authority_secret {
@@ -36,7 +36,9 @@ impl Http {
 
     pub(super) async fn ask(&self) -> Told {
         let Some(authority) = self.authority.held() else {
-            return Err(Wrong::Failed("its authority was not read".to_owned()));
+            return Err(Wrong::Failed(
+                "the CA certificate has not been loaded".to_owned(),
+            ));
         };
         let request = Request::get(self.spec.url.as_str());
         let page = fetch(request, Vec::new(), (*authority).as_deref()).await;
@@ -45,7 +47,7 @@ impl Http {
     }
 }
 
-/// Whether that is the page that was meant.
+/// Checks the status and body of a response against the spec.
 fn said(spec: &HttpSpec, page: &Page) -> Told {
     let status = page.status;
     let good = match spec.status {
@@ -59,7 +61,7 @@ fn said(spec: &HttpSpec, page: &Page) -> Told {
     }
     match &spec.contains {
         Some(text) if !contains(&page.body, text.as_bytes()) => Err(Wrong::Failed(format!(
-            "{status}, but {text:?} is not in the body"
+            "{status}, but the body does not contain {text:?}"
         ))),
         Some(_) | None => Ok(status.to_string()),
     }
@@ -104,7 +106,7 @@ mod tests {
         let wrong = told(&spec, StatusCode::SERVICE_UNAVAILABLE, "awa y").unwrap_err();
         assert_eq!(
             wrong,
-            "503 Service Unavailable, but \"away\" is not in the body"
+            "503 Service Unavailable, but the body does not contain \"away\""
         );
     }
 }

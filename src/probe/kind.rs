@@ -1,4 +1,4 @@
-//! What is asked, whichever kind of probe it is.
+//! Dispatches to the implementation of each probe type.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::k8s::Clock;
 use crate::run::spec::probe::{ProbeSpec, QuerySpec, TcpSpec};
 use crate::telemetry::metrics::probes::Traffic;
 
-/// From where it is asked, and for whom.
+/// Clients and run identity that a probe needs.
 pub(super) struct Place {
     pub(super) client: Client,
     pub(super) now: Clock,
@@ -25,7 +25,7 @@ pub(super) struct Place {
     pub(super) members: Members,
 }
 
-/// What is asked.
+/// A probe of any type.
 pub(super) enum Kind {
     Http(Http),
     Tcp(TcpSpec),
@@ -80,7 +80,7 @@ impl Kind {
         }
     }
 
-    /// Reads what has to be known before it can be asked.
+    /// Loads the credentials and CA certificates that the probe needs.
     pub(super) async fn prepare(&self) -> Result<(), String> {
         match self {
             Self::Http(http) => http.prepare().await,
@@ -99,13 +99,13 @@ impl Kind {
             Self::Sql(sql) => sql.ask().await,
             Self::Query(spec) => promql::ask(spec).await,
             Self::Condition(standing) => standing.ask().await,
-            Self::Nothing => Err(Wrong::Failed("there is nothing to ask".to_owned())),
+            Self::Nothing => Err(Wrong::Failed("the probe specifies no check".to_owned())),
         }
     }
 
-    /// What it means that there is no answer in time.
+    /// Returns the error for a probe that exceeded its timeout.
     pub(super) fn late(&self, limit: Duration) -> Wrong {
-        let seen = format!("no answer in {}s", limit.as_secs_f64());
+        let seen = format!("timed out after {}s", limit.as_secs_f64());
         match self {
             Self::Query(_) => Wrong::Silent(seen),
             Self::Http(_)
@@ -129,7 +129,7 @@ impl Kind {
         }
     }
 
-    /// Whether it asks as users do.
+    /// Whether the probe sends requests like a real client, and so counts as traffic.
     pub(super) fn is_traffic(&self) -> bool {
         matches!(self, Self::Http(_) | Self::Tcp(_) | Self::Sql(_))
     }
@@ -162,14 +162,14 @@ impl Kind {
         traffic.write_downtime = Some(writes.downtime(Instant::now()));
     }
 
-    /// For how long nothing could be written before is no matter from now on.
+    /// Discards the write downtime accumulated before `now`.
     pub(super) fn count_from(&self, now: Instant) {
         if let Some(mut writes) = self.sql().and_then(Sql::writes) {
             writes.count_from(now);
         }
     }
 
-    /// What is there has to be looked at once more: the fault is over.
+    /// Requires another read of the written rows, because the fault has ended.
     pub(super) fn outlive(&self) {
         if let Some(mut writes) = self.sql().and_then(Sql::writes) {
             writes.outlive();
@@ -183,7 +183,7 @@ impl Kind {
     }
 }
 
-/// A word that no other prober uses.
+/// Generates a writer token that is unique among probers.
 fn token(now: &Clock) -> String {
     let nanos = now().as_nanosecond();
     format!(

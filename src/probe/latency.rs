@@ -1,22 +1,23 @@
-//! How long answers took, in buckets: their number does not grow with that of the answers.
+//! Latency histogram with a fixed number of buckets, so that memory use does not grow with the
+//! number of samples.
 
 use std::time::Duration;
 
-/// How many buckets a doubling has: what is told is at most a sixteenth too much.
+/// Number of buckets per power of two. A reported value is at most 1/16 too high.
 const PARTS: u64 = 16;
-/// How many doublings above the first sixteen microseconds are told apart; the last is more than a day.
+/// Number of powers of two above the first 16 microseconds. The last is more than a day.
 const DOUBLINGS: u64 = 33;
 const BUCKETS: usize = 16 * 34;
 
-/// How long answers took.
+/// Histogram of response times.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Latency {
-    /// Empty until there is an answer.
+    /// Empty until the first sample.
     counts: Vec<u64>,
 }
 
 impl Latency {
-    /// Counts an answer.
+    /// Records one sample.
     pub(super) fn count(&mut self, took: Duration) {
         self.counts.resize(BUCKETS, 0);
         let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
@@ -25,7 +26,7 @@ impl Latency {
         }
     }
 
-    /// Counts all that another has counted.
+    /// Merges another histogram into this one.
     pub(super) fn add(&mut self, other: &Self) {
         if other.counts.is_empty() {
             return;
@@ -36,7 +37,7 @@ impl Latency {
         }
     }
 
-    /// Within which time this share of answers came, in percent; none before the first.
+    /// Returns the latency at the given percentile, or `None` if there are no samples.
     pub(super) fn quantile(&self, percent: u64) -> Option<Duration> {
         let all = self
             .counts
@@ -52,7 +53,8 @@ impl Latency {
     }
 }
 
-/// The bucket of a number: numbers below sixteen have one each, those above share one with their neighbours.
+/// Returns the bucket index of a value. Values below 16 have a bucket each; larger ones share
+/// buckets.
 fn bucket(micros: u64) -> usize {
     let doublings = u64::from((micros / PARTS).checked_ilog2().map_or(0, |it| it + 1));
     let doublings = doublings.min(DOUBLINGS);
@@ -65,7 +67,7 @@ fn bucket(micros: u64) -> usize {
     usize::try_from(at).unwrap_or(BUCKETS - 1)
 }
 
-/// The greatest number of a bucket.
+/// Returns the largest value in a bucket.
 fn most(bucket: usize) -> u64 {
     let bucket = u64::try_from(bucket).unwrap_or(u64::MAX);
     let (doublings, part) = (bucket / PARTS, bucket % PARTS);

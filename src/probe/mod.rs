@@ -1,11 +1,12 @@
-//! Probes of running experiments. Each is asked in the background at its own interval (`asker`), of what it
-//! answered its window is kept (`window`, by its `rule`), and what that says is told whenever somebody wants to know.
+//! Probes of running experiments. Each runs in the background at its own interval (`runner`). Its
+//! results go into a sliding window (`window`), which is evaluated on demand against the probe's
+//! thresholds (`rule`).
 //!
-//! One file a kind of probe, behind one name (`kind`): `http`, `tcp`, `exec`, `promql`, `condition`, and
-//! `sql` over the protocols of `postgres` and `mysql`. A probe that writes keeps account of its rows (`writes`).
+//! `kind` dispatches to one file per probe type: `http`, `tcp`, `exec`, `promql`, `condition`, and
+//! `sql`, which uses `postgres` or `mysql`. A write probe tracks its rows in `writes`.
 //!
-//! Soundness: what was not asked is unknown, what could not be asked has failed, and no figure is a figure out of
-//! its bounds. Nothing of a Secret is in what is told.
+//! Soundness: a probe that has not run is unknown, one that could not run has failed, and a missing
+//! value counts as out of bounds. Results never contain Secret data.
 
 #![allow(
     clippy::disallowed_methods,
@@ -47,59 +48,59 @@ use latency::Latency;
 use runner::Asker;
 use throughput::Pace;
 
-/// How many are asked for one run at most: all that an experiment can name.
+/// Maximum number of probes per run. It covers all that an experiment can declare.
 const MOST: usize = 64;
 
-/// Asks the probes of runs.
+/// Runs the probes of experiment runs.
 pub struct Prober {
     client: Client,
     now: Clock,
     runs: Mutex<BTreeMap<String, Run>>,
 }
 
-/// A run, and what is to be asked for it now.
+/// A run and the probes that should be active for it now.
 pub struct Probed<'a> {
-    /// Its uid.
+    /// UID of the run.
     pub uid: &'a str,
-    /// The namespace of its experiment, in which Secrets are.
+    /// Namespace of the experiment, from which Secrets are read.
     pub namespace: &'a str,
-    /// The probes.
+    /// Probes to run.
     pub probes: Vec<&'a ProbeSpec>,
-    /// The circuit breakers.
+    /// Circuit breakers to evaluate.
     pub breakers: Vec<&'a BreakerSpec>,
-    /// The members of the database or workload, as they are now.
+    /// Current members of the database or workload.
     pub members: &'a [Member],
 }
 
-/// What is asked for one run.
+/// Probe state of one run.
 #[derive(Default)]
 struct Run {
     members: Members,
     askers: Vec<Asker>,
-    /// How far its fault was when it was first asked for here.
+    /// Stage of the fault when this process first probed the run.
     joined: Option<Stage>,
-    /// What was measured by those that are not asked any more.
+    /// Measurements of stopped probes.
     before: Measured,
-    /// How fast those were answered.
+    /// Throughput of stopped probes.
     paces: Vec<Pace>,
-    /// When those began to fail.
+    /// Times at which stopped probes started to fail.
     onsets: Vec<Timestamp>,
-    /// How often they had been asked and had failed when that was last news.
+    /// Request and failure counts at the last call of `take_traffic_delta`.
     told: (u64, u64),
 }
 
-/// What a fault does to the time of a run.
+/// Stage of a run, relative to its fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     /// Nothing is injected yet.
     Before,
     /// The fault is in effect.
     During,
-    /// It is over, or being ended.
+    /// The fault has ended or is being reverted.
     After,
 }
 
-/// What one or several probes measured.
+/// Measurements of one or more probes.
 #[derive(Debug, Clone, Default)]
 struct Measured {
     traffic: Traffic,
@@ -107,7 +108,7 @@ struct Measured {
 }
 
 impl Prober {
-    /// One that reads Secrets and asks pods and objects by this client.
+    /// Creates a prober that uses `client` to read Secrets and objects and to exec into pods.
     #[must_use]
     pub fn new(client: Client, now: Clock) -> Self {
         Self {
@@ -117,9 +118,11 @@ impl Prober {
         }
     }
 
-    /// What each probe and circuit breaker says now. Those that are new begin to be asked; those that are not
-    /// named any more end, but for those that write: they go on until the run is forgotten, because the rows
-    /// that they wrote are to be there at its end, and say so under their names.
+    /// Returns the current result of each probe and circuit breaker.
+    ///
+    /// Starts new probes and stops those that are no longer listed. Write probes continue until the
+    /// run is stopped and are still reported under their names, because their rows must exist at
+    /// the end of the run.
     pub fn answers(&self, run: &Probed<'_>) -> Ready<Vec<Answers>> {
         let questions = run.questions();
         let mut runs = self.runs();
@@ -140,36 +143,37 @@ impl Prober {
         ready(told)
     }
 
-    /// Forgets what was answered so far, and asks at once: what was true during a fault says nothing of after.
-    /// What was measured and which rows were written is kept.
+    /// Clears the result windows and probes immediately, because results from during a fault say
+    /// nothing about the time after it. Measurements and written rows are retained.
     pub fn anew(&self, uid: &str) {
         if let Some(run) = self.runs().get(uid) {
             run.askers.iter().for_each(Asker::anew);
         }
     }
 
-    /// Asks at once, and keeps what was answered: who is asked less often than a fault lasts may else not be asked during it.
+    /// Probes immediately, keeping earlier results. Otherwise a probe whose interval is longer than
+    /// the fault might never run during it.
     pub fn hurry(&self, uid: &str) {
         if let Some(run) = self.runs().get(uid) {
             run.askers.iter().for_each(Asker::hurry);
         }
     }
 
-    /// Ends all that is asked for a run, and removes the rows that were written for it.
+    /// Stops all probes of a run and deletes the rows that they wrote.
     pub fn forget(&self, uid: &str) {
         if let Some(run) = self.runs().remove(uid) {
             run.askers.into_iter().for_each(Asker::end);
         }
     }
 
-    /// The same of every run.
+    /// Stops the probes of all runs and deletes the rows that they wrote.
     pub fn forget_all(&self) {
         let runs = std::mem::take(&mut *self.runs());
         let askers = runs.into_values().flat_map(|run| run.askers);
         askers.for_each(Asker::end);
     }
 
-    /// What the probes of a run measured.
+    /// Returns the combined measurements of a run's probes.
     #[must_use]
     pub fn traffic(&self, uid: &str) -> Traffic {
         let runs = self.runs();
@@ -178,7 +182,8 @@ impl Prober {
         };
         let mut all = run.before.clone();
         run.askers.iter().for_each(|it| all.add(&it.measured()));
-        // Which rows somebody else had acknowledged before is not known to whoever takes a run over.
+        // A replica that takes over a run does not know which rows were acknowledged to its
+        // predecessor.
         let late = run.joined.is_some_and(|it| it > Stage::Before);
         Traffic {
             unseen: all.traffic.unseen || late,
@@ -188,8 +193,8 @@ impl Prober {
         }
     }
 
-    /// By which share fewer requests were answered well while the fault was in effect than before, from 0 to 1;
-    /// none where nothing asked for long enough.
+    /// Returns the fraction, from 0 to 1, by which the rate of successful requests fell during the
+    /// fault. Returns `None` if no probe ran for long enough.
     #[must_use]
     pub fn throughput_drop(&self, uid: &str) -> Option<f64> {
         let runs = self.runs();
@@ -198,7 +203,7 @@ impl Prober {
         throughput::drop(asked.chain(run.paces.iter().copied()))
     }
 
-    /// Takes note of how far the fault of a run is.
+    /// Records the stage that a run's fault has reached.
     pub fn enter(&self, uid: &str, stage: Stage) {
         if let Some(run) = self.runs().get_mut(uid) {
             run.joined = run.joined.or(Some(stage));
@@ -206,7 +211,8 @@ impl Prober {
         }
     }
 
-    /// What they measured, but how often they were asked and failed only since this was last asked for.
+    /// Like `traffic`, but the request and failure counts cover only the time since the previous
+    /// call.
     #[must_use]
     pub fn news(&self, uid: &str) -> Traffic {
         let all = self.traffic(uid);
@@ -222,7 +228,7 @@ impl Prober {
         }
     }
 
-    /// When a probe of a run first began to fail from this instant on.
+    /// Returns the first time, at or after `since`, at which a probe of the run started to fail.
     #[must_use]
     pub fn first_failed(&self, uid: &str, since: Timestamp) -> Option<Timestamp> {
         let runs = self.runs();
@@ -248,7 +254,7 @@ impl Prober {
 }
 
 impl Probed<'_> {
-    /// All that is asked. A circuit breaker is a probe of a figure.
+    /// Returns the specs of all probes. A circuit breaker is a Prometheus probe.
     fn questions(&self) -> Vec<ProbeSpec> {
         let breaker = |it: &&BreakerSpec| ProbeSpec {
             name: it.name.clone(),
@@ -267,12 +273,12 @@ impl Run {
 
     fn says(&self, question: &ProbeSpec) -> Answers {
         self.asker(question).map_or_else(
-            || runner::unknown(&question.name, "too many probes are asked for this run"),
+            || runner::unknown(&question.name, "this run has too many probes"),
             Asker::says,
         )
     }
 
-    /// Ends those that are not to go on. What they measured stays.
+    /// Stops the probes for which `should_keep` is false, and retains their measurements.
     fn end(&mut self, stays: impl Fn(&Asker) -> bool) {
         let (stay, ended) = std::mem::take(&mut self.askers)
             .into_iter()
@@ -299,7 +305,7 @@ impl Measured {
         to.late = to.late.saturating_add(from.late);
         to.unseen |= from.unseen;
         to.outage = to.outage.max(from.outage);
-        // Nothing could be written where the probe that was worst off could write nothing.
+        // The write downtime of a run is that of its worst probe.
         to.write_downtime = to.write_downtime.max(from.write_downtime);
         self.latency.add(&other.latency);
     }

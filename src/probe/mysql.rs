@@ -1,4 +1,4 @@
-//! A session of MySQL, MariaDB or Percona.
+//! Connection to MySQL, MariaDB or Percona.
 
 use mysql_async::prelude::Queryable as _;
 use mysql_async::{Conn, Error, OptsBuilder, SslOpts};
@@ -7,18 +7,17 @@ use super::secrets::Login;
 use super::sql::{Refused, Rows};
 use crate::run::spec::probe::{SqlSpec, TlsWord};
 
-/// Its own port.
 const PORT: u16 = 3306;
-/// The longest message, in bytes. It is said here so that a session does not begin with asking for it.
+/// Maximum packet size in bytes. Setting it saves the driver a query at the start of each session.
 const PACKET: usize = 16 << 20;
-/// After how long without a statement a session is over, in seconds; the same.
+/// Idle timeout of a session in seconds. Setting it also saves a query.
 const IDLE: usize = 60;
-/// There is no such table.
+/// Error code for a missing table.
 const NO_TABLE: u16 = 1146;
-/// It is nobody who may come in, or the password is another.
+/// Error code for an unknown user or a wrong password.
 const NO_ENTRY: u16 = 1045;
 
-/// A session.
+/// An open MySQL connection.
 pub(super) struct Session(Conn);
 
 impl Session {
@@ -32,7 +31,7 @@ impl Session {
             .ssl_opts(encryption(spec.tls, login))
             .max_allowed_packet(Some(PACKET))
             .wait_timeout(Some(IDLE))
-            // It is the host that is probed, even where that is this one.
+            // Probe the host over TCP, even if it is local.
             .prefer_socket(false);
         let opened = Conn::new(options).await;
         opened.map(Self).map_err(|error| refused(&error))
@@ -49,14 +48,14 @@ impl Session {
         Ok(rows.into_iter().collect())
     }
 
-    /// Takes leave of the server.
+    /// Disconnects gracefully.
     pub(super) async fn close(self) {
-        // It is over either way.
+        // The session ends even if this fails.
         self.0.disconnect().await.ok();
     }
 }
 
-/// How a connection is encrypted. A server that does not encrypt where it should is refused.
+/// Returns the TLS options. If TLS is required, a server without it is rejected.
 fn encryption(word: TlsWord, login: &Login) -> Option<SslOpts> {
     let options = SslOpts::default();
     match (word, &login.authority) {

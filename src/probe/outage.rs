@@ -1,26 +1,26 @@
-//! For how long a probe got no good answer.
+//! Measures how long a probe was failing.
 
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// The time from each question that was not answered well to the next good answer, all together.
+/// Total time from each failed attempt to the next successful one.
 #[derive(Debug, Default)]
 pub(super) struct Outage {
-    /// When it was last asked.
+    /// Start of the latest attempt.
     asked: Option<Instant>,
-    /// Since when there is no good answer.
+    /// Start of the current outage.
     since: Option<Instant>,
     over: Duration,
 }
 
 impl Outage {
-    /// It is asked.
+    /// Records the start of an attempt.
     pub(super) fn ask(&mut self, now: Instant) {
         self.asked = Some(now);
     }
 
-    /// The answer is there, or will not come.
+    /// Records the result of the latest attempt.
     pub(super) fn note(&mut self, fails: bool, now: Instant) {
         if fails {
             self.since = self.since.or(self.asked);
@@ -30,13 +30,13 @@ impl Outage {
         }
     }
 
-    /// How long it has lasted until now.
+    /// Returns the total outage time up to `now`.
     pub(super) fn lasted(&self, now: Instant) -> Duration {
         let open = self.since.map(|since| now.saturating_duration_since(since));
         self.over.saturating_add(open.unwrap_or_default())
     }
 
-    /// Forgets how long it has lasted until now.
+    /// Discards the outage time accumulated before `now`.
     pub(super) fn count_from(&mut self, now: Instant) {
         self.over = Duration::ZERO;
         self.since = self.since.map(|_| now);
@@ -52,7 +52,7 @@ mod tests {
         let start = Instant::now();
         let at = |second| start + Duration::from_secs(second);
         let mut outage = Outage::default();
-        // Asked every ten seconds, and answered a second later.
+        // One attempt every ten seconds, each finishing a second later.
         for (second, fails) in [(0, false), (10, true), (20, true), (30, false), (40, true)] {
             outage.ask(at(second));
             outage.note(fails, at(second + 1));

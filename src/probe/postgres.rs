@@ -1,5 +1,5 @@
-//! A session of PostgreSQL. Statements are sent as text, without anything prepared, so that a pooler that gives
-//! each transaction another session is no trouble.
+//! Connection to PostgreSQL. It uses the simple query protocol and no prepared statements, so that
+//! it works behind a transaction pooler.
 
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Fuse};
@@ -15,17 +15,16 @@ use crate::run::spec::probe::{SqlSpec, TlsWord};
 use crate::tls;
 use crate::tls::http_client::chain;
 
-/// Its own port.
 const PORT: u16 = 5432;
-/// How the codes begin of what is refused to whoever is not let in.
+/// SQLSTATE class of authorization failures.
 const NO_ENTRY: &str = "28";
-/// What asks a server to encrypt: its length, and a number that is no version of the protocol.
+/// The `SSLRequest` message: its length, and a code that is not a protocol version.
 const ENCRYPT: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
 
-/// A session.
+/// An open PostgreSQL connection.
 pub(super) struct Session {
     client: Client,
-    /// What goes over the connection, as long as it is awaited.
+    /// Drives the connection's I/O while it is polled.
     line: Fuse<BoxFuture<'static, Result<(), Error>>>,
 }
 
@@ -53,7 +52,7 @@ impl Session {
             .password(&login.password)
             .dbname(&spec.database)
             .application_name("firebreak")
-            // Where it is to be encrypted, it already is.
+            // The stream is already encrypted if TLS is configured.
             .ssl_mode(SslMode::Disable);
         let started = config.connect_raw(stream, NoTls).await;
         let (client, connection) = started.map_err(|error| refused(&error))?;
@@ -80,13 +79,15 @@ impl Session {
         let number = |text: Option<&str>| text.and_then(|it| it.parse::<u64>().ok());
         let pairs = rows.map(|row| Some((number(row.get(0))?, number(row.get(1))?)));
         let pairs: Option<Rows> = pairs.collect();
-        pairs.ok_or_else(|| Refused::new("an answer that is no two numbers".to_owned()))
+        pairs.ok_or_else(|| {
+            Refused::new("unexpected query result, expected two integers per row".to_owned())
+        })
     }
 
-    /// Takes leave of the server.
+    /// Disconnects gracefully.
     pub(super) async fn close(self) {
         drop(self.client);
-        // It is over either way.
+        // The session ends even if this fails.
         self.line.await.ok();
     }
 
@@ -103,7 +104,8 @@ impl Session {
     }
 }
 
-/// Not a byte is read beyond the answer to the question, so nothing that was slipped in before counts.
+/// Upgrades the stream to TLS. Only the one-byte reply to `SSLRequest` is read, so plaintext
+/// injected before the handshake is never trusted.
 async fn encrypted(
     spec: &SqlSpec,
     login: &Login,
@@ -112,7 +114,7 @@ async fn encrypted(
     let failed = |error: std::io::Error| Refused::new(error.to_string());
     stream.write_all(&ENCRYPT).await.map_err(failed)?;
     if stream.read_u8().await.map_err(failed)? != b'S' {
-        return Err(Refused::new("the server does not encrypt".to_owned()));
+        return Err(Refused::new("the server does not support TLS".to_owned()));
     }
     let config = match (spec.tls, &login.authority) {
         (TlsWord::Verify, Some(authority)) => tls::client(authority),

@@ -1,5 +1,5 @@
-//! A figure within its bounds. No figure is one out of its bounds: a server that does not answer, an error, an
-//! empty answer, one of no numbers, and what is not a number.
+//! Probe that checks that a PromQL query stays within bounds. A missing value counts as out of
+//! bounds: no response, an error, an empty or non-numeric result, or NaN.
 
 use http::Request;
 use serde_json::Value;
@@ -8,7 +8,7 @@ use super::window::{Told, Wrong};
 use crate::run::spec::probe::QuerySpec;
 use crate::tls::http_client::{Page, fetch};
 
-/// How much of an error is told, in characters.
+/// Maximum length of a reported server error, in characters.
 const TOLD: usize = 200;
 
 pub(super) async fn ask(spec: &QuerySpec) -> Told {
@@ -23,11 +23,11 @@ pub(super) async fn ask(spec: &QuerySpec) -> Told {
         .and_then(|it| held(spec, &it))
 }
 
-/// Holds each figure against the bounds, of which one that is no number keeps none.
+/// Checks every value against the bounds. NaN is out of bounds.
 fn held(spec: &QuerySpec, figures: &[f64]) -> Told {
     let is_number = |it: &&f64| !it.is_nan();
     if figures.iter().find(is_number).is_none() {
-        return Err(Wrong::Silent("there is no figure".to_owned()));
+        return Err(Wrong::Silent("the query returned no value".to_owned()));
     }
     let above = |it: f64| spec.over.is_some_and(|most| it > most);
     let below = |it: f64| spec.under.is_some_and(|least| it < least);
@@ -37,7 +37,7 @@ fn held(spec: &QuerySpec, figures: &[f64]) -> Told {
     match (out, figures) {
         (Some(out), _) => Err(Wrong::Failed(format!("{out}, expected {}", bounds(spec)))),
         (None, [only]) => Ok(only.to_string()),
-        (None, all) => Ok(format!("{} figures within their bounds", all.len())),
+        (None, all) => Ok(format!("{} values within bounds", all.len())),
     }
 }
 
@@ -48,10 +48,14 @@ fn bounds(spec: &QuerySpec) -> String {
     both.join(" and ")
 }
 
-/// All figures of an answer.
+/// Extracts all sample values from a query response.
 fn figures(page: &Page) -> Result<Vec<f64>, String> {
-    let answer: Value = serde_json::from_slice(&page.body)
-        .map_err(|_| format!("{}, and no JSON of Prometheus", page.status))?;
+    let answer: Value = serde_json::from_slice(&page.body).map_err(|_| {
+        format!(
+            "{}, but the body is not a Prometheus JSON response",
+            page.status
+        )
+    })?;
     if answer["status"] != "success" {
         let kind = answer["errorType"].as_str().unwrap_or("error");
         let error = answer["error"].as_str().unwrap_or_default();
@@ -66,12 +70,12 @@ fn figures(page: &Page) -> Result<Vec<f64>, String> {
             .iter()
             .flat_map(|it| items(&it["values"]))
             .collect(),
-        _ => return Err("an answer of no numbers".to_owned()),
+        _ => return Err("the query result is not numeric".to_owned()),
     };
     let number = |pair: &Value| pair[1].as_str().and_then(|it| it.parse::<f64>().ok());
     let numbers = pairs
         .into_iter()
-        .map(|it| number(it).ok_or("an answer of no numbers"));
+        .map(|it| number(it).ok_or("the query result is not numeric"));
     Ok(numbers.collect::<Result<_, _>>()?)
 }
 
@@ -79,7 +83,7 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// A text as forms hold it.
+/// Percent-encodes a form value.
 fn encoded(text: &str) -> String {
     let mut form = String::with_capacity(text.len());
     for byte in text.bytes() {

@@ -1,45 +1,45 @@
-//! How often a probe is asked, and what of its answers is a breach.
+//! Timing and failure thresholds of a probe.
 
 use std::time::Duration;
 
 use crate::run::spec::probe::ProbeSpec;
 
-/// How often, how long and over how long, by default.
+/// Defaults for the interval, the timeout and the window length.
 const INTERVAL: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(2);
 const OVER: Duration = Duration::from_mins(1);
-/// What share of failures may be, in percent.
+/// Default for the maximum percentage of failed attempts.
 const SHARE: u32 = 25;
-/// How many answers say something, and how many in a row are no accident.
+/// Number of results needed for a meaningful rate, and of consecutive failures needed for a breach.
 pub(super) const ENOUGH: u32 = 3;
-/// The least time between two questions, whatever is asked for.
+/// Minimum interval, regardless of the spec.
 const OFTEN: Duration = Duration::from_millis(100);
-/// The longest pause between two questions to a server that takes them and does not answer.
+/// Maximum backoff for a server that accepts connections but does not respond.
 pub(super) const PAUSE: Duration = Duration::from_secs(30);
-/// How long what has to be known before a question may take.
+/// Timeout for the preparation of an attempt, such as reading Secrets.
 pub(super) const BEFORE: Duration = Duration::from_secs(10);
 
-/// How often a probe is asked, and what of its answers is a breach.
+/// Timing and failure thresholds of a probe.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Rule {
-    /// How often.
+    /// Time between attempts.
     pub(super) interval: Duration,
-    /// How long an answer may take.
+    /// Timeout of one attempt.
     pub(super) timeout: Duration,
-    /// Over how long a share is taken.
+    /// Length of the window over which the failure rate is computed.
     pub(super) over: Duration,
-    /// What share may fail, in percent; none: any.
+    /// Maximum percentage of failed attempts. `None` means no limit.
     pub(super) share: Option<u32>,
-    /// For how long a figure may be out of its bounds; none for what is no figure.
+    /// Tolerance for out-of-bounds values. `None` unless this is a Prometheus probe.
     pub(super) figure: Option<Lasting>,
 }
 
-/// For how long a figure may be out of its bounds.
+/// Tolerance for a value that stays out of bounds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Lasting {
-    /// Not for this many answers in a row.
+    /// This many consecutive failures are a breach.
     Answers(u32),
-    /// Less than this.
+    /// Failing for this long is a breach.
     For(Duration),
 }
 
@@ -47,7 +47,8 @@ impl Rule {
     pub(super) fn of(probe: &ProbeSpec) -> Self {
         let interval = probe.interval.map_or(INTERVAL, |it| it.0).max(OFTEN);
         let query = probe.prometheus.as_ref();
-        // A figure has a rule of its own; a share of its failures is a breach where that is asked for.
+        // Prometheus probes have their own threshold. The failure rate applies only if the spec
+        // sets it.
         let share = if query.is_some() { None } else { Some(SHARE) };
         Self {
             interval,
@@ -61,14 +62,14 @@ impl Rule {
         }
     }
 
-    /// How many answers there must be before a share of them is a breach.
+    /// Returns the number of results needed before the failure rate can be a breach.
     pub(super) fn enough(&self) -> usize {
         let fit = self.over.as_millis() / self.interval.as_millis().max(1);
         let enough = fit.clamp(1, u128::from(ENOUGH));
         usize::try_from(enough).unwrap_or(1)
     }
 
-    /// After how long without an answer nothing is known any more.
+    /// Returns the age at which the latest result is stale and the probe's state is unknown.
     pub(super) fn stale(&self) -> Duration {
         let pause = self.interval.max(PAUSE);
         pause.saturating_add(self.timeout).saturating_add(BEFORE)

@@ -1,4 +1,4 @@
-//! Asks one probe, again and again, until it is told to end. There are never two questions at once.
+//! Runs one probe repeatedly until it is stopped. Attempts never overlap.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -21,17 +21,17 @@ use crate::run::spec::probe::ProbeSpec;
 use crate::run::spec::status::ResultWord;
 use crate::telemetry::metrics::probes::Traffic;
 
-/// How many beginnings of failures are remembered.
+/// Number of failure start times that are retained.
 const ONSETS: usize = 64;
 
-/// A probe that is asked in the background. Once it is dropped it is asked no more.
+/// Handle of a probe that runs in the background. Dropping it stops the probe.
 pub(super) struct Asker {
     question: ProbeSpec,
     work: Arc<Work>,
     order: oneshot::Sender<()>,
 }
 
-/// What the background does.
+/// State shared with the background task.
 struct Work {
     rule: Rule,
     kind: Kind,
@@ -40,22 +40,22 @@ struct Work {
     state: Mutex<State>,
 }
 
-/// What was answered so far.
+/// Results so far.
 struct State {
     window: Window,
     asked: u64,
     failed: u64,
-    /// How many of both there were when the fault began.
+    /// Request and failure counts at the start of the fault.
     before: (u64, u64),
     latency: Latency,
     outage: Outage,
     fails: bool,
-    /// When it began to fail.
+    /// Times at which the probe started to fail.
     onsets: VecDeque<Timestamp>,
     pacer: Pacer,
 }
 
-/// What is said of a probe of which nothing is known.
+/// Returns an `Unknown` result for the named probe.
 pub(super) fn unknown(name: &str, seen: &str) -> Answers {
     Answers {
         name: name.to_owned(),
@@ -66,7 +66,7 @@ pub(super) fn unknown(name: &str, seen: &str) -> Answers {
 }
 
 impl Asker {
-    /// Begins to ask.
+    /// Spawns the background task.
     pub(super) fn begin(question: ProbeSpec, place: Place) -> Self {
         let rule = Rule::of(&question);
         let state = State {
@@ -104,7 +104,7 @@ impl Asker {
         self.work.kind.writes()
     }
 
-    /// What it says now.
+    /// Returns the current result.
     pub(super) fn says(&self) -> Answers {
         let (result, seen) = self.work.state().window.says(Instant::now());
         Answers {
@@ -115,8 +115,8 @@ impl Asker {
         }
     }
 
-    /// What it says now that nobody asks: whether the rows are there that it wrote. That its window holds
-    /// failures is no breach any more.
+    /// Returns the result of a write probe that is no longer listed. Only missing or duplicate rows
+    /// matter; failures in its window are no longer a breach.
     pub(super) fn still_says(&self) -> Answers {
         let says = self.says();
         let result = match says.result {
@@ -126,13 +126,13 @@ impl Asker {
         Answers { result, ..says }
     }
 
-    /// Takes note of how far the fault is.
+    /// Records the stage that the fault has reached.
     pub(super) fn enter(&self, stage: Stage) {
         let mut state = self.work.state();
         let good = state.asked.saturating_sub(state.failed);
         let new = state.pacer.enter(stage, (Instant::now(), good));
         if new && stage == Stage::During {
-            // What is told of a run is what its users met from then on.
+            // A run reports what clients experienced from the start of the fault.
             state.before = (state.asked, state.failed);
             state.latency = Latency::default();
             state.outage.count_from(Instant::now());
@@ -143,29 +143,29 @@ impl Asker {
         }
     }
 
-    /// How fast it was answered, if it asks as users do.
+    /// Returns the throughput before and during the fault, if the probe counts as traffic.
     pub(super) fn pace(&self) -> Option<Pace> {
         let state = self.work.kind.is_traffic().then(|| self.work.state())?;
         state.pacer.pace(self.work.rule.interval)
     }
 
-    /// Forgets what was answered, and asks at once.
+    /// Clears the result window and probes immediately.
     pub(super) fn anew(&self) {
         self.work.state().window.anew();
         self.hurry();
     }
 
-    /// Asks at once.
+    /// Probes immediately.
     pub(super) fn hurry(&self) {
         self.work.hurry.notify_one();
     }
 
-    /// When it began to fail, as far as that is remembered.
+    /// Returns the retained times at which the probe started to fail.
     pub(super) fn onsets(&self) -> Vec<Timestamp> {
         self.work.state().onsets.iter().copied().collect()
     }
 
-    /// What it measured.
+    /// Returns the probe's measurements.
     pub(super) fn measured(&self) -> Measured {
         let kind = &self.work.kind;
         if !kind.is_traffic() {
@@ -185,14 +185,14 @@ impl Asker {
         Measured { traffic, latency }
     }
 
-    /// Ends it, and removes what it wrote.
+    /// Stops the probe and deletes the rows that it wrote.
     pub(super) fn end(self) {
-        // Where nobody hears that, it has ended.
+        // If the receiver is gone, the task has already ended.
         self.order.send(()).ok();
     }
 }
 
-/// Asks until it is told to end, or nobody is there to tell.
+/// Probes until a stop is requested or the handle is dropped. Only a requested stop cleans up.
 async fn go_on(work: Arc<Work>, ended: oneshot::Receiver<()>) {
     tokio::select! {
         told = ended => {
@@ -222,7 +222,7 @@ impl Work {
         }
     }
 
-    /// Asks once; whether the question was left with a server that did not answer it.
+    /// Runs one attempt. Returns whether it timed out with a session open on the server.
     async fn ask(&self) -> bool {
         self.state().outage.ask(Instant::now());
         if let Err(why) = self.kind.prepare().await {
@@ -263,8 +263,9 @@ impl Work {
     }
 }
 
-/// How long after a question the next one is asked. A server that lets us in and does not answer is asked less
-/// and less often: each time it may be left with one more session, and it has few.
+/// Returns the delay between the starts of two attempts. It backs off exponentially while a server
+/// accepts sessions but does not respond, because each attempt may use up one of its few
+/// connections.
 fn pause(interval: Duration, left: u32) -> Duration {
     let longer = interval.saturating_mul(1_u32.checked_shl(left).unwrap_or(u32::MAX));
     longer.min(PAUSE.max(interval))

@@ -1,6 +1,7 @@
-//! What probes have to know and must not tell: Secrets beside the experiment, read when they are used.
+//! Credentials and CA certificates of probes, read on use from Secrets in the experiment's
+//! namespace.
 //!
-//! No type here can be printed, and no error holds a value.
+//! No type here implements `Debug` or `Display`, and no error contains a Secret value.
 
 use std::future::Future;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,24 +13,24 @@ use tokio::time::{Instant, timeout};
 
 use super::rule::BEFORE;
 
-/// How long what was read is used: a password that is changed is known after that.
+/// Time for which a value is cached. A changed password takes effect after this.
 const FRESH: Duration = Duration::from_mins(1);
-/// How long it is used once a server has refused it.
+/// Remaining cache time of credentials after a server has rejected them.
 const DOUBTED: Duration = Duration::from_secs(1);
 
-/// The key under which authorities are.
+/// Data key of the CA certificate.
 const AUTHORITY: &str = "ca.crt";
 
-/// Who somebody is in a database, and whom the server's certificate is of.
+/// Database credentials and the CA of the server.
 pub(super) struct Login {
     pub(super) username: String,
     pub(super) password: String,
-    /// The authority of the server, PEM; none: the public ones.
+    /// PEM CA certificate of the server. `None` uses the public roots.
     pub(super) authority: Option<String>,
 }
 
 impl Login {
-    /// A text of a server without what is nobody's business.
+    /// Masks the username and password in a server message.
     pub(super) fn hidden(&self, text: &str) -> String {
         let secrets = [&self.password, &self.username].into_iter();
         let secrets = secrets.filter(|it| !it.is_empty());
@@ -37,7 +38,7 @@ impl Login {
     }
 }
 
-/// The Secrets of a namespace.
+/// Reads Secrets from one namespace.
 #[derive(Clone)]
 pub(super) struct Secrets {
     pub(super) client: Client,
@@ -45,11 +46,11 @@ pub(super) struct Secrets {
 }
 
 impl Secrets {
-    /// What a Secret says of a login.
+    /// Reads database credentials from a Secret.
     pub(super) async fn login(&self, name: &str) -> Result<Login, String> {
         let secret = self.secret(name).await?;
         let said = |key: &str| text(&secret, key);
-        let missing = |key: &str| format!("the Secret {name:?} has no text under {key:?}");
+        let missing = |key: &str| format!("Secret {name:?} has no UTF-8 value for key {key:?}");
         Ok(Login {
             username: said("username").ok_or_else(|| missing("username"))?,
             password: said("password").ok_or_else(|| missing("password"))?,
@@ -57,7 +58,7 @@ impl Secrets {
         })
     }
 
-    /// The authority in a ConfigMap, or else in a Secret.
+    /// Reads a CA certificate from the ConfigMap `name`, falling back to the Secret of that name.
     pub(super) async fn authority(&self, name: &str) -> Result<String, String> {
         named(name)?;
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &self.namespace);
@@ -67,7 +68,7 @@ impl Secrets {
             return Ok(authority);
         }
         let secret = self.secret(name).await?;
-        let missing = || format!("neither ConfigMap nor Secret {name:?} has {AUTHORITY:?}");
+        let missing = || format!("neither ConfigMap nor Secret {name:?} has key {AUTHORITY:?}");
         text(&secret, AUTHORITY).ok_or_else(missing)
     }
 
@@ -75,7 +76,7 @@ impl Secrets {
         named(name)?;
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &self.namespace);
         let secret = secrets.get(name).await;
-        secret.map_err(|error| format!("the Secret {name:?} cannot be read: {}", why(&error)))
+        secret.map_err(|error| format!("failed to get Secret {name:?}: {}", why(&error)))
     }
 }
 
@@ -84,7 +85,7 @@ fn text(secret: &Secret, key: &str) -> Option<String> {
     String::from_utf8(value.0.clone()).ok()
 }
 
-/// Whether a text can be the name of something; others lead elsewhere in a path.
+/// Checks that `text` is a valid name, so that it cannot alter the path of an API request.
 pub(super) fn named(text: &str) -> Result<(), String> {
     let fits = |it: char| it.is_ascii_alphanumeric() || "-._:".contains(it);
     let good = text.starts_with(|it: char| it.is_ascii_alphanumeric())
@@ -93,20 +94,20 @@ pub(super) fn named(text: &str) -> Result<(), String> {
     if good {
         Ok(())
     } else {
-        Err(format!("{text:?} is no name"))
+        Err(format!("invalid name {text:?}"))
     }
 }
 
-/// Why the API server did not do something. Nothing of an object is in it.
+/// Summarizes an API error without including any object data.
 pub(super) fn why(error: &kube::Error) -> String {
     if let kube::Error::Api(status) = error {
         format!("{} {}", status.code, status.reason)
     } else {
-        "the API server gave no answer".to_owned()
+        "no response from the API server".to_owned()
     }
 }
 
-/// Something that was read, and until when it is used.
+/// A cached value and its expiry time.
 pub(super) struct Kept<T>(Mutex<Option<(Instant, Arc<T>)>>);
 
 impl<T> Default for Kept<T> {
@@ -116,8 +117,8 @@ impl<T> Default for Kept<T> {
 }
 
 impl<T> Kept<T> {
-    /// What was read, or is read now where that is too long ago. Where it cannot be, what was read is used on:
-    /// the API server may be away while what is probed is not.
+    /// Returns the cached value, or awaits `read` if it has expired. If `read` fails, the expired
+    /// value is returned, because the API server may be down while the probed server is up.
     pub(super) async fn fresh(
         &self,
         read: impl Future<Output = Result<T, String>>,
@@ -128,7 +129,12 @@ impl<T> Kept<T> {
         {
             return Ok(Arc::clone(it));
         }
-        let late = |_| Err(format!("a Secret was not read in {}s", BEFORE.as_secs()));
+        let late = |_| {
+            Err(format!(
+                "reading the Secret timed out after {}s",
+                BEFORE.as_secs()
+            ))
+        };
         match (timeout(BEFORE, read).await.unwrap_or_else(late), known) {
             (Ok(it), _) => {
                 let it = Arc::new(it);
@@ -141,7 +147,7 @@ impl<T> Kept<T> {
         }
     }
 
-    /// It may have been changed since it was read, and is read again soon.
+    /// Shortens the cache time, because the value may have changed.
     pub(super) fn doubt(&self) {
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((until, _)) = kept.as_mut() {
@@ -149,7 +155,7 @@ impl<T> Kept<T> {
         }
     }
 
-    /// What was read last, however long ago.
+    /// Returns the cached value, even if it has expired.
     pub(super) fn held(&self) -> Option<Arc<T>> {
         self.known().map(|(_, it)| it)
     }

@@ -1,4 +1,4 @@
-//! A connection that is accepted. Nothing is said on it.
+//! Probe that opens a TCP connection and sends nothing.
 
 use tokio::net::TcpStream;
 
@@ -7,7 +7,7 @@ use crate::run::spec::probe::TcpSpec;
 
 pub(super) async fn ask(spec: &TcpSpec) -> Told {
     match TcpStream::connect((spec.host.as_str(), spec.port)).await {
-        Ok(_) => Ok("accepted".to_owned()),
+        Ok(_) => Ok("connection accepted".to_owned()),
         Err(error) => Err(Wrong::Failed(error.to_string())),
     }
 }

@@ -1,4 +1,4 @@
-//! How many answers came before and during a fault.
+//! Compares the rate of successful requests before and during a fault.
 
 use std::time::Duration;
 
@@ -7,13 +7,13 @@ use tokio::time::Instant;
 use super::Stage;
 use super::rule::ENOUGH;
 
-/// The good answers of a probe until now, as they were when each stage began.
+/// Time and success count of a probe at the start of each stage.
 #[derive(Debug, Default)]
 pub(super) struct Pacer {
     begun: [Option<(Instant, u64)>; 3],
 }
 
-/// Good answers a second, before and during a fault.
+/// Successful requests per second, before and during a fault.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Pace {
     before: f64,
@@ -21,7 +21,8 @@ pub(super) struct Pace {
 }
 
 impl Pacer {
-    /// A stage has begun, unless it has before; whether it is new. One that was passed over was not seen.
+    /// Records the start of a stage, unless it or a later one has already started. Returns whether
+    /// it was recorded. A skipped stage stays unobserved.
     pub(super) fn enter(&mut self, stage: Stage, (now, good): (Instant, u64)) -> bool {
         let at = stage as usize;
         let later = self.begun.iter().skip(at).any(Option::is_some);
@@ -34,7 +35,7 @@ impl Pacer {
         }
     }
 
-    /// The pace, where a probe that is asked this often was asked for long enough both before and during.
+    /// Returns the throughput, if both stages lasted long enough for a probe with this interval.
     pub(super) fn pace(&self, interval: Duration) -> Option<Pace> {
         let [before, during, after] = self.begun;
         Some(Pace {
@@ -53,7 +54,7 @@ fn rate(
     (lasted >= every.saturating_mul(ENOUGH)).then(|| f64::from(good) / lasted.as_secs_f64())
 }
 
-/// By which share the pace of all of them together fell.
+/// Returns the fraction by which the combined throughput fell.
 pub(super) fn drop(paces: impl Iterator<Item = Pace>) -> Option<f64> {
     let add = |sum: Pace, it: Pace| Pace {
         before: sum.before + it.before,
@@ -85,7 +86,7 @@ mod tests {
     fn the_drop_is_that_of_good_answers_a_second() {
         let half = pace((10, 10), (20, 10));
         assert_eq!(drop(half.into_iter()), Some(0.5));
-        // More than before is no drop, and none at all is a whole one.
+        // An increase is no drop, and no successes at all is a drop of 1.
         assert_eq!(drop(pace((10, 10), (10, 20)).into_iter()), Some(0.0));
         assert_eq!(drop(pace((10, 10), (10, 0)).into_iter()), Some(1.0));
         assert_eq!(

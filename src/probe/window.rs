@@ -1,4 +1,4 @@
-//! What a probe answered within its window, and what that says: good, a breach, not good yet, or nothing.
+//! Sliding window of probe results. It evaluates to good, breached, not yet good, or unknown.
 
 use std::collections::VecDeque;
 
@@ -7,18 +7,18 @@ use tokio::time::Instant;
 use super::rule::{ENOUGH, Lasting, Rule};
 use crate::run::spec::status::ResultWord;
 
-/// How many answers are kept at most.
+/// Maximum number of results in the window.
 const MOST: usize = 10_000;
 
-/// One answer: what was seen, or what was wrong.
+/// Result of one attempt, with a human-readable detail.
 pub(super) type Told = Result<String, Wrong>;
 
-/// An answer that is no success.
+/// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Wrong {
-    /// Something answered, or should have, and it was not what it should be.
+    /// The response was wrong or missing.
     Failed(String),
-    /// There is no figure.
+    /// A Prometheus query returned no value.
     Silent(String),
 }
 
@@ -30,17 +30,17 @@ impl Wrong {
     }
 }
 
-/// The answers of a probe within its window.
+/// Recent results of one probe.
 #[derive(Debug)]
 pub(super) struct Window {
     rule: Rule,
-    /// When each came, and whether it was a success.
+    /// Time of each result, and whether it was a success.
     answers: VecDeque<(Instant, bool)>,
     last: Option<(Instant, Told)>,
     failing: Failing,
 }
 
-/// Failures in a row.
+/// Current streak of consecutive failures.
 #[derive(Debug, Default)]
 struct Failing {
     since: Option<Instant>,
@@ -58,7 +58,7 @@ impl Window {
         }
     }
 
-    /// Forgets all answers.
+    /// Discards all results.
     pub(super) fn anew(&mut self) {
         *self = Self::new(self.rule.clone());
     }
@@ -83,7 +83,7 @@ impl Window {
         self.slide(at);
     }
 
-    /// Lets go of what is older than the window.
+    /// Evicts results that are older than the window.
     fn slide(&mut self, now: Instant) {
         let over = self.rule.over;
         let old = |(at, _): &(Instant, bool)| now.saturating_duration_since(*at) > over;
@@ -92,15 +92,15 @@ impl Window {
         }
     }
 
-    /// What the answers say now, for machines and for people.
+    /// Evaluates the window. Returns the result and a human-readable detail.
     pub(super) fn says(&mut self, now: Instant) -> (ResultWord, String) {
         self.slide(now);
         let Some((at, last)) = &self.last else {
-            return (ResultWord::Unknown, "it was not asked yet".to_owned());
+            return (ResultWord::Unknown, "no result yet".to_owned());
         };
         let age = now.saturating_duration_since(*at);
         if age > self.rule.stale() {
-            let seen = format!("there was no answer for {}s", age.as_secs());
+            let seen = format!("no result for {}s", age.as_secs());
             return (ResultWord::Unknown, seen);
         }
         let breach = self.share().or_else(|| self.figure(*at));
@@ -112,7 +112,7 @@ impl Window {
         }
     }
 
-    /// A breach by the share of failures.
+    /// Describes the breach if the failure rate exceeds its limit.
     fn share(&self) -> Option<String> {
         let most = self.rule.share?;
         let all = self.answers.len();
@@ -120,10 +120,12 @@ impl Window {
         let most_of_all = all.saturating_mul(usize::try_from(most).unwrap_or(usize::MAX));
         let breach = all >= self.rule.enough() && failed.saturating_mul(100) > most_of_all;
         let over = self.rule.over.as_secs();
-        breach.then(|| format!("{failed} of {all} answers in {over}s failed, {most}% may"))
+        breach.then(|| {
+            format!("{failed} of {all} attempts in {over}s failed, exceeding the limit of {most}%")
+        })
     }
 
-    /// A breach by a figure that is out of its bounds, or not there, for too long.
+    /// Describes the breach if a value has been out of bounds or missing for too long.
     fn figure(&self, last: Instant) -> Option<String> {
         let lasting = self.rule.figure?;
         let Failing {
@@ -132,13 +134,13 @@ impl Window {
             silent,
         } = &self.failing;
         let lasted = last.saturating_duration_since((*since)?);
-        // However long a figure may be out of its bounds, nobody may be blind for that.
+        // The tolerance for out-of-bounds values does not extend to missing data.
         let breach = *silent >= ENOUGH
             || match lasting {
                 Lasting::Answers(most) => *count >= most,
                 Lasting::For(most) => lasted >= most,
             };
-        breach.then(|| format!("{count} answers in a row over {}s", lasted.as_secs()))
+        breach.then(|| format!("{count} consecutive failures over {}s", lasted.as_secs()))
     }
 }
 
@@ -162,7 +164,7 @@ mod tests {
     const FAILED: fn() -> Told = failed;
     const SILENT: fn() -> Told = silent;
 
-    /// What is said after answers that came one an interval.
+    /// Evaluates a window after one result per interval.
     fn says(probe: &ProbeSpec, answers: &[fn() -> Told]) -> (ResultWord, String) {
         let rule = Rule::of(probe);
         let mut now = Instant::now();
@@ -199,8 +201,11 @@ mod tests {
         assert_eq!(says(&probe, &[failed, failed]).0, ResultWord::Waiting);
         let (result, seen) = says(&probe, &[failed, failed, failed]);
         assert_eq!(result, ResultWord::Bad);
-        assert_eq!(seen, "3 of 3 answers in 60s failed, 25% may: refused");
-        // A quarter is allowed, a third is not, whatever the last answer was.
+        assert_eq!(
+            seen,
+            "3 of 3 attempts in 60s failed, exceeding the limit of 25%: refused"
+        );
+        // A quarter may fail but a third may not, regardless of the latest result.
         assert_eq!(
             says(&probe, &[failed, GOOD, GOOD, GOOD]).0,
             ResultWord::Good
@@ -249,7 +254,7 @@ mod tests {
         assert_eq!(says(&probe, &[failed, silent, failed]).0, ResultWord::Bad);
         let broken: [fn() -> Told; 5] = [failed, failed, GOOD, failed, failed];
         assert_eq!(says(&probe, &broken).0, ResultWord::Waiting);
-        // Failures that are no breach do not add up, unless that is asked for.
+        // Failures that are not a breach do not accumulate, unless `maxFailedPercent` is set.
         let broken: [fn() -> Told; 4] = [failed, failed, GOOD, GOOD];
         assert_eq!(says(&probe, &broken).0, ResultWord::Good);
         let strict = ProbeSpec {

@@ -1,34 +1,36 @@
-//! The account of rows that a probe has written: which were acknowledged, and which are there.
+//! Tracks which rows of a write probe were acknowledged and which exist.
 //!
-//! A number is used for one attempt, and an attempt is never repeated: so a row that is there twice was written
-//! twice by somebody else, such as a proxy that tries again. The acknowledgement of a statement that stands alone
-//! is that of its commit. Where it does not come, be it refused, cut off or late, the server may have committed
-//! or not, or may still do so: such a row is never lost, and if it is there it is late. A row that was acknowledged
-//! and is not there is lost.
+//! Each sequence number is used for one attempt, which is never retried. A duplicate row was
+//! therefore written by something else, such as a retrying proxy. The acknowledgement of an
+//! autocommit statement is that of its commit. Without one (after an error, a disconnect or a
+//! timeout), the server may or may not have committed, or may still do so. Such a row is never
+//! lost; if it exists, it is late. An acknowledged row that is missing is lost.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// How many of the newest rows are looked at. Those before were looked at as often.
+/// Number of most recent rows that are checked. Older rows were checked as many times before they
+/// were evicted.
 const MOST: usize = 10_000;
-/// How many numbers are told.
+/// Maximum number of sequence numbers listed in a message.
 const TOLD: usize = 5;
 
-/// The account of one probe.
+/// Log of the writes of one probe.
 #[derive(Debug, Default)]
 pub(super) struct Writes {
-    /// The number of the first row that is looked at, less one.
+    /// Number of evicted rows, which is one less than the first tracked sequence number.
     before: u64,
     rows: VecDeque<Row>,
-    /// What was found of those that are not looked at any more.
+    /// Anomalies found in evicted rows.
     gone: Found,
-    /// Whether they were looked at since the fault was over, if it is.
+    /// Whether the rows have been read; once the fault has ended, whether they were read after
+    /// that.
     seen: bool,
-    /// When something was last acknowledged, or else first tried.
+    /// Time of the last acknowledgement, or else of the first attempt.
     since: Option<Instant>,
-    /// Whether an attempt since then has failed.
+    /// Whether an attempt has failed since then.
     missed: bool,
     down: Duration,
 }
@@ -36,11 +38,11 @@ pub(super) struct Writes {
 #[derive(Debug, Default, Clone, Copy)]
 struct Row {
     acknowledged: bool,
-    /// How often it was there when it was last looked at.
+    /// Number of copies found by the last read.
     there: Option<u64>,
 }
 
-/// How many rows are not as they should be.
+/// Counts of lost, duplicated and late rows.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Found {
     pub(super) lost: u64,
@@ -71,7 +73,7 @@ impl Found {
 }
 
 impl Writes {
-    /// Begins an attempt, and gives it a number that none had before.
+    /// Starts an attempt and returns its unique sequence number.
     pub(super) fn begin(&mut self, now: Instant) -> u64 {
         self.missed |= self.rows.back().is_some_and(|row| !row.acknowledged);
         self.since = self.since.or(Some(now));
@@ -85,7 +87,7 @@ impl Writes {
         self.last()
     }
 
-    /// An attempt was acknowledged.
+    /// Marks an attempt as acknowledged.
     pub(super) fn acknowledge(&mut self, number: u64, now: Instant) {
         let index = number.checked_sub(self.before + 1);
         let row = index.and_then(|it| self.rows.get_mut(usize::try_from(it).ok()?));
@@ -97,12 +99,13 @@ impl Writes {
         self.since = Some(now);
     }
 
-    /// The number from which on rows are looked at.
+    /// Returns the first tracked sequence number.
     pub(super) fn first(&self) -> u64 {
         self.before + 1
     }
 
-    /// Takes note of how often each number is there, of all from the first to the newest attempt.
+    /// Records a read. `counts` must cover all sequence numbers from the first tracked to the
+    /// newest.
     pub(super) fn look(&mut self, there: &BTreeMap<u64, u64>) {
         self.seen = true;
         for (number, row) in (self.before + 1..).zip(&mut self.rows) {
@@ -110,17 +113,17 @@ impl Writes {
         }
     }
 
-    /// The fault is over: what was seen until now does not tell what it has left.
+    /// Invalidates earlier reads when the fault ends, because they do not show its final effect.
     pub(super) fn outlive(&mut self) {
         self.seen = false;
     }
 
-    /// Whether what is there is known.
+    /// Whether the rows have been read since the last invalidation.
     pub(super) fn is_seen(&self) -> bool {
         self.seen
     }
 
-    /// What is wrong with data; late rows are not.
+    /// Describes lost and duplicated rows, if any. Late rows are not an error.
     pub(super) fn wrong(&self) -> Option<String> {
         let found = self.found();
         let lost = self.numbers(Row::is_lost);
@@ -132,7 +135,7 @@ impl Writes {
             ),
             (
                 found.doubled,
-                format!("rows there twice: {}{doubled}", found.doubled),
+                format!("duplicate rows: {}{doubled}", found.doubled),
             ),
         ];
         let all = all.into_iter().filter(|(count, _)| *count > 0);
@@ -146,15 +149,15 @@ impl Writes {
         found
     }
 
-    /// How long nothing could be written until now, at most: from the last acknowledgement before a failure
-    /// to the first after it.
+    /// Returns an upper bound on the write downtime up to `now`. Each outage counts from the last
+    /// acknowledgement before a failure to the first one after it.
     pub(super) fn downtime(&self, now: Instant) -> Duration {
         let open = self.since.filter(|_| self.missed);
         let open = open.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
         self.down.saturating_add(open)
     }
 
-    /// Forgets how long nothing could be written until now.
+    /// Discards the write downtime accumulated before `now`.
     pub(super) fn count_from(&mut self, now: Instant) {
         self.down = Duration::ZERO;
         self.since = self.since.map(|_| now);
@@ -165,7 +168,7 @@ impl Writes {
         self.before.saturating_add(rows)
     }
 
-    /// The first numbers of such rows.
+    /// Formats the first sequence numbers of the rows that match `predicate`.
     fn numbers(&self, is: impl Fn(Row) -> bool) -> String {
         let each = (self.before + 1..).zip(&self.rows);
         let mut each = each
@@ -178,7 +181,7 @@ impl Writes {
         if told.is_empty() {
             return String::new();
         }
-        format!(" (number {})", told.join(", "))
+        format!(" (seq {})", told.join(", "))
     }
 }
 
@@ -190,7 +193,7 @@ mod tests {
         since + Duration::from_secs(seconds)
     }
 
-    /// Attempts one a second, of which these are acknowledged.
+    /// Builds a log with one attempt per second, acknowledged as given.
     fn written(start: Instant, acknowledged: &[bool]) -> Writes {
         let mut writes = Writes::default();
         for (at, good) in (0..).zip(acknowledged) {
@@ -214,7 +217,7 @@ mod tests {
             late: 1,
         };
         assert_eq!(writes.found(), found);
-        let wrong = "acknowledged rows lost: 1 (number 2), rows there twice: 1 (number 5)";
+        let wrong = "acknowledged rows lost: 1 (seq 2), duplicate rows: 1 (seq 5)";
         assert_eq!(writes.wrong().unwrap(), wrong);
     }
 
@@ -223,7 +226,7 @@ mod tests {
         let mut writes = written(Instant::now(), &[true, false, true]);
         writes.look(&BTreeMap::from([(1, 1), (3, 1)]));
         assert_eq!(writes.found(), Found::default());
-        // It arrives in the end: that is late, and nothing is wrong with it.
+        // The row eventually arrives. It is late, which is not an error.
         writes.look(&BTreeMap::from([(1, 1), (2, 1), (3, 1)]));
         assert_eq!(writes.found().late, 1);
         assert_eq!(writes.wrong(), None);
@@ -237,7 +240,7 @@ mod tests {
         writes.begin(seconds(start, 6));
         assert_eq!(writes.downtime(seconds(start, 6)), Duration::from_secs(3));
         writes.begin(seconds(start, 7));
-        // What is open counts until now, from the last that was acknowledged.
+        // An ongoing outage counts from the last acknowledgement until now.
         assert_eq!(writes.downtime(seconds(start, 10)), Duration::from_secs(8));
         writes.count_from(seconds(start, 10));
         assert_eq!(writes.downtime(seconds(start, 12)), Duration::from_secs(2));

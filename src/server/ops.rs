@@ -1,4 +1,4 @@
-//! The probes and the metrics, on a port of their own without TLS.
+//! Health and metrics endpoints, served on a separate port without TLS.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -14,26 +14,27 @@ use tokio::sync::watch;
 use crate::telemetry::metrics::{Family, Format, Metrics, metrics};
 use crate::webhook::listener::Phase;
 
-/// What is missing until requests can be answered, a phrase; none when nothing is.
+/// Readiness check. Returns the reason why the server is not ready, or `None`.
 pub type Missing = Box<dyn Fn() -> Option<String> + Send + Sync>;
 
-/// Sets what is told only when somebody asks.
+/// Callback that updates metrics at scrape time.
 pub type Measure = Box<dyn Fn(&Metrics) + Send + Sync>;
 
-/// What the probes ask.
+/// State of the health and metrics endpoints.
 pub struct Ops {
-    /// What is asked before it is ready.
+    /// Readiness checks.
     pub missing: Vec<Missing>,
-    /// What the listener is doing.
+    /// Shutdown phase of the webhook listener.
     pub phase: watch::Receiver<Phase>,
-    /// What is measured when it is asked for.
+    /// Callbacks that run on each scrape.
     pub measured: Vec<Measure>,
 }
 
-/// The routes: `/healthz` answers while the process does, `/readyz` only while requests should come,
-/// `/metrics` in the format that is asked for, OpenMetrics or the text format of Prometheus.
+/// Builds the router. `/healthz` succeeds while the process responds, and `/readyz` only while it
+/// should receive requests. `/metrics` serves OpenMetrics or the Prometheus text format, depending
+/// on the `Accept` header.
 ///
-/// Whether it is healthy never depends on anything outside: to be started again would not help.
+/// Liveness never depends on external systems, because a restart would not help.
 pub fn router(ops: Arc<Ops>) -> Router {
     Router::new()
         .route("/healthz", get(async || "ok\n"))
@@ -58,7 +59,7 @@ async fn measured(State(ops): State<Arc<Ops>>, headers: HeaderMap) -> impl IntoR
 
 async fn ready(State(ops): State<Arc<Ops>>) -> (StatusCode, String) {
     let leaving = *ops.phase.borrow() > Phase::Serving;
-    let leaving = leaving.then(|| "it is ending".to_owned());
+    let leaving = leaving.then(|| "shutting down".to_owned());
     let missing = ops.missing.iter().filter_map(|missing| missing());
     let reasons: Vec<String> = leaving.into_iter().chain(missing).collect();
     if reasons.is_empty() {
@@ -66,7 +67,7 @@ async fn ready(State(ops): State<Arc<Ops>>) -> (StatusCode, String) {
     }
     let mut page = "not ready\n".to_owned();
     for reason in reasons {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(page, "- {reason}");
     }
     (StatusCode::SERVICE_UNAVAILABLE, page)

@@ -1,4 +1,5 @@
-//! What goes on until the process ends, and how that ends: whatever the reason, what is under way is finished first.
+//! Graceful shutdown of the server's tasks. In-flight requests finish first, whatever caused the
+//! shutdown.
 
 use anyhow::{Context as _, bail};
 use tokio::sync::{mpsc, watch};
@@ -8,15 +9,15 @@ use tokio::time::sleep;
 use crate::config::Drain;
 use crate::webhook::listener::Phase;
 
-/// Why it ends where nobody has asked for that.
-const LOST: &str = "something that has to go on has ended";
+/// Reason for a shutdown that no signal requested.
+const LOST: &str = "a background task exited unexpectedly";
 
-/// What answers, and what leads where it can.
+/// Handles of the listeners and the leader election task.
 pub(super) struct Running {
     pub(super) drain: Drain,
-    /// What the webhook and the leader are told.
+    /// Shutdown phase of the webhook listener and leader election.
     pub(super) phase: watch::Sender<Phase>,
-    /// What those are told who answer probes: they do until all else is over.
+    /// Shutdown phase of the health endpoints, which stay up until everything else has stopped.
     pub(super) probing: watch::Sender<Phase>,
     pub(super) serving: JoinHandle<anyhow::Result<()>>,
     pub(super) leading: JoinHandle<()>,
@@ -24,11 +25,12 @@ pub(super) struct Running {
 }
 
 impl Running {
-    /// Goes on until a signal comes, or anything ends that goes on `beside`. Then it drains; on one more signal it ends at
-    /// once.
+    /// Waits for a signal or for a `background` task to exit, then drains. A second signal aborts
+    /// the drain.
     ///
     /// # Errors
-    /// When a socket fails, something beside it has ended, or there was a second signal.
+    ///
+    /// Fails if a socket fails, a background task exits, or a second signal arrives.
     pub(super) async fn until_ended(
         self,
         mut beside: JoinSet<()>,
@@ -36,29 +38,29 @@ impl Running {
     ) -> anyhow::Result<()> {
         let lost = tokio::select! {
             Some(signal) = signals.recv() => {
-                tracing::info!(signal, "ending");
+                tracing::info!(signal, "shutting down server");
                 false
             }
             Some(_) = beside.join_next() => {
-                tracing::error!(why = LOST, "ending");
+                tracing::error!(why = LOST, "shutting down server");
                 true
             }
         };
         let again = async {
             if lost {
-                // The first asks for what is under way already.
+                // The first signal only requests the shutdown that is already in progress.
                 signals.recv().await;
             }
             signals.recv().await
         };
         tokio::select! {
             ended = self.drained() => ended?,
-            Some(signal) = again => bail!("ended at once by a second signal ({signal})"),
+            Some(signal) = again => bail!("shutdown aborted by a second signal ({signal})"),
         }
         if lost {
             bail!(LOST);
         }
-        tracing::info!("ended");
+        tracing::info!("server shutdown complete");
         Ok(())
     }
 
@@ -66,10 +68,10 @@ impl Running {
         self.phase.send_replace(Phase::Leaving);
         sleep(self.drain.delay).await;
         self.phase.send_replace(Phase::Closing);
-        self.serving.await.context("webhook")??;
-        self.leading.await.context("leader")?;
+        self.serving.await.context("webhook server task failed")??;
+        self.leading.await.context("leader election task failed")?;
         self.probing.send_replace(Phase::Closing);
-        self.probed.await.context("probes")?
+        self.probed.await.context("health server task failed")?
     }
 }
 
@@ -88,7 +90,7 @@ mod tests {
         let (finish, finished) = oneshot::channel();
         let serving = async move {
             phases.wait_for(|phase| *phase == Phase::Closing).await?;
-            // A request that takes a while.
+            // Simulates a slow request.
             sleep(Duration::from_secs(3)).await;
             finish.send(()).ok();
             anyhow::Ok(())

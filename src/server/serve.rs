@@ -1,4 +1,4 @@
-//! `firebreak serve`: everything put together, from the first signal of life to the last.
+//! Wires up `firebreak serve` and runs it from startup to shutdown.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -35,29 +35,30 @@ use crate::webhook::reservations::Ledgers;
 use crate::webhook::run::Fence;
 use crate::webhook::{handlers, middleware};
 
-/// What the guard is made of.
+/// Dependencies of the server.
 pub struct Parts {
-    /// The cluster, and what is permitted.
+    /// Source of the cached cluster state and policies.
     pub outlook: Arc<dyn Outlook>,
-    /// What is missing of it.
+    /// Readiness check of the watch cache.
     pub unready: Missing,
-    /// The ledgers, for requests and for the leader.
+    /// Ledger store, shared by the webhook and the leader.
     pub store: Arc<dyn crate::k8s::ledger_store::Store>,
-    /// The client of the API server.
+    /// Kubernetes API client.
     pub client: Client,
-    /// The clock.
+    /// Source of the current time.
     pub now: Clock,
-    /// What goes on beside answering.
+    /// Background tasks.
     pub tasks: Vec<Task>,
-    /// What is measured when somebody asks.
+    /// Callbacks that run on each metrics scrape.
     pub measured: Vec<Measure>,
 }
 
 impl Parts {
-    /// The parts for these settings. The API server need not be there yet.
+    /// Builds the dependencies for `config`. The API server need not be reachable yet.
     ///
     /// # Errors
-    /// When it is not known where the API server is.
+    ///
+    /// Fails if the address of the API server cannot be determined.
     pub async fn of(config: &Config, now: Clock) -> anyhow::Result<Self> {
         let place = match &config.kubeconfig {
             None => client::Place::InCluster,
@@ -88,7 +89,7 @@ impl Parts {
             let error = work.await;
             tracing::error!(
                 error = format!("{error:#}"),
-                "the cluster is not watched any more"
+                "failed to watch cluster resources; all watches have stopped"
             );
         };
         Ok(Self {
@@ -106,7 +107,7 @@ impl Parts {
     }
 }
 
-/// A guard that has bound its ports.
+/// A server whose ports are bound.
 pub struct Server {
     webhook: Listener,
     ops: Listener,
@@ -124,10 +125,11 @@ pub struct Server {
 }
 
 impl Server {
-    /// Binds both ports.
+    /// Binds the webhook and ops ports.
     ///
     /// # Errors
-    /// When one is taken.
+    ///
+    /// Fails if a port is already in use.
     pub fn bind(config: &Config, mut parts: Parts) -> anyhow::Result<Self> {
         let (uses, counting) = Uses::of(parts.client.clone());
         parts.tasks.push(Box::pin(counting));
@@ -170,7 +172,7 @@ impl Server {
         Ok(server)
     }
 
-    /// Whatever keeps the certificate and the authority of callers up to date.
+    /// Adds the tasks that keep the serving certificate and the client CA up to date.
     fn follow(&mut self, config: &Config) {
         if let Some(path) = &config.client_authority {
             let live = Arc::clone(&self.live);
@@ -198,7 +200,8 @@ impl Server {
         }
     }
 
-    /// Certificates of our own: read by everybody, kept by the leader.
+    /// Sets up self-signed certificates. Every replica reads the Secret, and the leader reconciles
+    /// it.
     fn keep(&mut self, place: secret::Place) {
         let (live, now) = (Arc::clone(&self.live), Arc::clone(&self.parts.now));
         let following = secret::follow(place.clone(), live, Arc::clone(&now), secret::EVERY);
@@ -209,33 +212,35 @@ impl Server {
         }));
     }
 
-    /// The certificate that is presented.
+    /// Returns the serving certificate.
     #[must_use]
     pub fn live(&self) -> Arc<Live> {
         Arc::clone(&self.live)
     }
 
-    /// Where the webhook and the probes listen.
+    /// Returns the addresses of the webhook and ops listeners.
     ///
     /// # Errors
-    /// When a socket is gone.
+    ///
+    /// Fails if the address of a socket cannot be read.
     pub fn addresses(&self) -> anyhow::Result<[std::net::SocketAddr; 2]> {
         Ok([self.webhook.address()?, self.ops.address()?])
     }
 
-    /// Serves until a signal comes: on the first it drains, on the second it ends at once. It drains as well when
-    /// something ends that has to go on beside it.
+    /// Serves until a signal arrives or a background task exits, then drains. A second signal
+    /// aborts the drain.
     ///
     /// # Errors
-    /// When a socket fails, something beside it ends, or there was a second signal.
+    ///
+    /// Fails if a socket fails, a background task exits, or a second signal arrives.
     pub async fn run(self, signals: mpsc::Receiver<&'static str>) -> anyhow::Result<()> {
         let [webhook, ops] = self.addresses()?;
         let (running, beside) = self.start();
-        tracing::info!(%webhook, %ops, "listening");
+        tracing::info!(%webhook, %ops, "listening for webhook and ops requests");
         running.until_ended(beside, signals).await
     }
 
-    /// Begins to answer, to lead where it can, and all that goes on beside.
+    /// Spawns the listeners, leader election and the background tasks.
     fn start(self) -> (Running, JoinSet<()>) {
         let (phase, phases) = watch::channel(Phase::Serving);
         let (probing, probes) = watch::channel(Phase::Serving);
@@ -285,7 +290,7 @@ impl Server {
     }
 }
 
-/// The Lease by which one replica leads.
+/// Name of the leader election Lease.
 const LEASE: &str = "firebreak";
 
 fn candidate(config: &Config, parts: &Parts) -> Candidate {
@@ -299,7 +304,7 @@ fn candidate(config: &Config, parts: &Parts) -> Candidate {
     )
 }
 
-/// The leader keeps the ledgers in order.
+/// Returns the leader task that reconciles ledgers.
 fn reconciliation(parts: &Parts) -> Duty {
     let (store, outlook) = (Arc::clone(&parts.store), Arc::clone(&parts.outlook));
     Box::new(move || {
@@ -310,14 +315,14 @@ fn reconciliation(parts: &Parts) -> Duty {
     })
 }
 
-/// What stands in the cluster, judged again.
+/// Creates the auditor, which judges existing objects periodically.
 fn auditor(config: &Config, parts: &Parts, injector: &Arc<Injector>) -> Arc<Auditor> {
     let reach = (parts.client.clone(), Arc::clone(&parts.now));
     let outlook = Arc::clone(&parts.outlook);
     Arc::new(Auditor::new(config, reach, outlook, Arc::clone(injector)))
 }
 
-/// The objects that make backups, and the status of BackupDefaults.
+/// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
 fn upkeep(parts: &Parts, injector: &Arc<Injector>) -> Duty {
     let (client, outlook) = (parts.client.clone(), Arc::clone(&parts.outlook));
     let injector = Arc::clone(injector);
@@ -328,7 +333,8 @@ fn upkeep(parts: &Parts, injector: &Arc<Injector>) -> Duty {
     })
 }
 
-/// Whether the storage of BackupDefaults is reachable, where that is wanted.
+/// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
+/// enable this.
 fn verification(parts: &Parts, namespace: &str) -> Duty {
     let (client, outlook) = (parts.client.clone(), Arc::clone(&parts.outlook));
     let namespace = namespace.to_owned();
@@ -339,14 +345,14 @@ fn verification(parts: &Parts, namespace: &str) -> Duty {
     })
 }
 
-/// Sanctioned experiments.
+/// Creates the scheduler of sanctioned experiments.
 fn scheduler(config: &Config, parts: &Parts) -> Arc<Scheduler> {
     let seen = (Arc::clone(&parts.outlook), Arc::clone(&parts.store));
     let (client, now) = (parts.client.clone(), Arc::clone(&parts.now));
     Arc::new(Scheduler::new(client, seen, &config.namespace, now))
 }
 
-/// Runs are made and taken on by the leader.
+/// Returns the leader task that creates and reconciles ExperimentRuns.
 fn leading(scheduler: &Arc<Scheduler>) -> Duty {
     let scheduler = Arc::clone(scheduler);
     Box::new(move || {
@@ -355,13 +361,13 @@ fn leading(scheduler: &Arc<Scheduler>) -> Duty {
     })
 }
 
-/// For how long the last probe is waited for.
+/// Drain timeout of the ops listener.
 const PROBES: Duration = Duration::from_secs(1);
 
-/// What has to be there before it is ready.
+/// Returns the readiness checks.
 ///
-/// Once the cluster has been seen, it stays ready when it is out of sight: an answer that says why
-/// everything is denied is better than none.
+/// After the first sync, the server stays ready even if the cache goes stale: a denial that
+/// explains why is better than no response.
 fn missing(live: Arc<Live>, unready: Missing, now: Clock) -> Vec<Missing> {
     let seen = AtomicBool::new(false);
     let cluster = move || {
@@ -375,7 +381,8 @@ fn missing(live: Arc<Live>, unready: Missing, now: Clock) -> Vec<Missing> {
     vec![Box::new(cluster), Box::new(move || live.missing(now()))]
 }
 
-/// What is told of this process besides what is counted.
+/// Sets the initial process metrics and returns the scrape callbacks, adding one for certificate
+/// expiry.
 fn measures(of_cluster: Vec<Measure>, live: Arc<Live>) -> Vec<Measure> {
     let build = [
         env!("CARGO_PKG_VERSION"),

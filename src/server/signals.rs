@@ -1,13 +1,14 @@
-//! How a process is asked to end.
+//! Shutdown signals.
 
 use anyhow::Context as _;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 
-/// The signals by which a process is asked to end, each by its name.
+/// Returns a channel that receives the name of each SIGTERM or SIGINT.
 ///
 /// # Errors
-/// When they cannot be listened to.
+///
+/// Fails if a signal handler cannot be installed.
 pub fn signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
     let (sender, receiver) = mpsc::channel(2);
     let asked = [

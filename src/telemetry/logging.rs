@@ -1,4 +1,5 @@
-//! What is logged: one line a verdict, and one an injection. Never an object, never a key.
+//! Log setup, and one log line per verdict or backup injection. Object contents and keys are never
+//! logged.
 
 use std::panic;
 use std::time::Duration;
@@ -15,10 +16,11 @@ use crate::judge::Verdict;
 use crate::policy::Violation;
 use crate::request::Request;
 
-/// Logs to standard error from now on.
+/// Installs the global logger, which writes to standard error.
 ///
 /// # Errors
-/// When something is logging already.
+///
+/// Fails if a logger is already installed.
 pub fn start(log: Log) -> anyhow::Result<()> {
     let level = level(log.level);
     let targets = Targets::new()
@@ -33,9 +35,9 @@ pub fn start(log: Log) -> anyhow::Result<()> {
         Format::Text => registry.with(layer).try_init()?,
     }
     panic::set_hook(Box::new(|info| {
-        // Its message could quote an object.
-        let place = info.location().map(ToString::to_string);
-        tracing::error!(place, "the program failed");
+        // The panic message is omitted because it could quote an object.
+        let location = info.location().map(ToString::to_string);
+        tracing::error!(place = location, "thread panicked");
     }));
     Ok(())
 }
@@ -50,7 +52,7 @@ fn level(level: Level) -> LevelFilter {
     }
 }
 
-/// Logs one verdict. What passes without being judged is for those who look closely.
+/// Logs a verdict. Requests that pass without being judged are logged at debug level.
 pub fn verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) {
     macro_rules! line {
         ($level:expr) => {
@@ -68,7 +70,7 @@ pub fn verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) 
                 passed = verdict.passed,
                 microseconds = u64::try_from(took.as_micros()).unwrap_or(u64::MAX),
                 dry_run = request.dry_run,
-                "verdict"
+                "returned verdict for admission request"
             )
         };
     }
@@ -84,7 +86,8 @@ fn reasons(verdict: &Verdict) -> String {
     words.collect::<Vec<_>>().join(",")
 }
 
-/// Logs what became of a database that was written. Who is not told anything has nothing to be told.
+/// Logs the outcome of applying backup defaults to a database. An outcome without a patch or
+/// warnings is logged at debug level.
 pub fn injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
     let left = injection.left.as_ref();
     macro_rules! line {
@@ -104,7 +107,7 @@ pub fn injection(uid: &str, request: &Request, injection: &Injection, took: Dura
                 warnings = injection.warnings.len(),
                 microseconds = u64::try_from(took.as_micros()).unwrap_or(u64::MAX),
                 dry_run = request.dry_run,
-                "injection"
+                "evaluated backup defaults for database"
             )
         };
     }

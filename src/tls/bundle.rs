@@ -1,7 +1,8 @@
-//! The caBundle of webhook configurations: which authorities the API server trusts.
+//! Injects the CA into the `caBundle` of webhook configurations.
 //!
-//! Others write these objects, too. Nothing but the caBundle of those webhooks is touched that lead to
-//! our Service, only where it lacks an authority of ours, and only if it is still what was read.
+//! Other controllers write these objects too. A patch therefore touches only the `caBundle` of
+//! webhooks that call firebreak's Service, only if one of firebreak's CAs is missing, and only if
+//! the bundle has not changed since it was read.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,7 +20,7 @@ use serde_json::{Value, json};
 
 use super::facts::Facts;
 
-/// The webhook configurations that lead to us.
+/// Reads and patches the webhook configurations that call firebreak.
 pub struct Bundles {
     validating: Api<ValidatingWebhookConfiguration>,
     mutating: Api<MutatingWebhookConfiguration>,
@@ -29,14 +30,14 @@ pub struct Bundles {
     written: BTreeMap<(Kind, String), Written>,
 }
 
-/// A kind of configuration.
+/// Kind of a webhook configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     Validating,
     Mutating,
 }
 
-/// One webhook that leads to us.
+/// One webhook that calls firebreak's Service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
     kind: Kind,
@@ -46,21 +47,22 @@ pub struct Entry {
     bundle: Option<Vec<u8>>,
 }
 
-/// How often a configuration was written of late, and when it may be again.
+/// Number of recent writes to a configuration, and the earliest time for the next.
 #[derive(Debug, Clone, Copy)]
 struct Written {
     times: u32,
     again: Timestamp,
 }
 
-/// The first and the longest pause between two writes of one configuration.
+/// Initial and maximum delay between two writes to one configuration.
 const PAUSE: Duration = Duration::from_secs(10);
 const LONGEST_PAUSE: Duration = Duration::from_mins(10);
-/// How often it may be undone before somebody should look.
+/// Number of repeated writes after which a warning is logged.
 const PATIENCE: u32 = 3;
 
 impl Bundles {
-    /// The configurations of these names, and in them the webhooks that lead to this Service.
+    /// Creates an injector for the webhooks in the named configurations that call the given
+    /// Service.
     #[must_use]
     pub fn new(client: Client, names: Vec<String>, (namespace, service): (&str, &str)) -> Self {
         Self {
@@ -73,10 +75,11 @@ impl Bundles {
         }
     }
 
-    /// Every webhook that leads to us. A configuration that is not there has none.
+    /// Returns all webhooks that call the Service. A missing configuration has none.
     ///
     /// # Errors
-    /// When the API server does not say.
+    ///
+    /// Fails if an API request fails.
     pub async fn read(&self) -> kube::Result<Vec<Entry>> {
         let mut entries = Vec::new();
         for name in &self.names {
@@ -92,14 +95,14 @@ impl Bundles {
         Ok(entries)
     }
 
-    /// A configuration of webhooks that add something. Where it may not be read, experiments are still
-    /// to be judged.
+    /// Gets a MutatingWebhookConfiguration. A 403 is treated as absent, so that validation still
+    /// works without that permission.
     async fn mutating(&self, name: &str) -> kube::Result<Option<MutatingWebhookConfiguration>> {
         match self.mutating.get_opt(name).await {
             Err(kube::Error::Api(status)) if status.code == 403 => {
                 tracing::warn!(
                     configuration = name,
-                    "the right to read mutatingwebhookconfigurations is missing"
+                    "missing RBAC permission to get MutatingWebhookConfiguration"
                 );
                 Ok(None)
             }
@@ -107,7 +110,7 @@ impl Bundles {
         }
     }
 
-    /// Those of the webhooks of a configuration that lead to us.
+    /// Returns the webhooks of one configuration that call the Service.
     fn entries(
         &self,
         (kind, configuration): (Kind, &str),
@@ -128,10 +131,11 @@ impl Bundles {
         .collect()
     }
 
-    /// Adds these authorities wherever one of them is missing.
+    /// Adds the CA certificates in `cas` to every webhook that lacks one of them.
     ///
     /// # Errors
-    /// When the API server refuses.
+    ///
+    /// Fails if an API request fails.
     pub async fn write(&mut self, wanted: &[&str], now: Timestamp) -> kube::Result<()> {
         let entries = self.read().await?;
         let kinds = [Kind::Validating, Kind::Mutating];
@@ -161,16 +165,20 @@ impl Bundles {
         };
         match patched {
             Ok(()) => {
-                tracing::info!(configuration = name, "our authorities are in its caBundle");
+                tracing::info!(
+                    configuration = name,
+                    "updated caBundle of webhook configuration"
+                );
                 Ok(())
             }
-            // A test in the patch did not hold: it was written meanwhile, and will be read again.
+            // A `test` operation failed because of a concurrent write. The next pass reads the
+            // object again.
             Err(kube::Error::Api(status)) if [409, 422].contains(&status.code) => Ok(()),
             Err(error) => Err(error),
         }
     }
 
-    /// Whether it is time; if so, it is remembered.
+    /// Whether the backoff allows a write now. If so, records the write.
     fn may_write(&mut self, it: &(Kind, String), now: Timestamp) -> bool {
         let Some(written) = Written::anew(self.written.get(it).copied(), now) else {
             return false;
@@ -179,7 +187,7 @@ impl Bundles {
             tracing::warn!(
                 configuration = it.1,
                 times = written.times,
-                "somebody keeps taking our authority out of its caBundle"
+                "caBundle of webhook configuration keeps being overwritten without firebreak's CA"
             );
         }
         self.written.insert(it.clone(), written);
@@ -188,10 +196,10 @@ impl Bundles {
 }
 
 impl Written {
-    /// One more write, and when it will be time for the next; nothing where it is too early: whoever undoes it is not
-    /// raced.
+    /// Returns the state after one more write, or `None` if it is too early. The backoff avoids
+    /// fighting a controller that reverts the write.
     fn anew(before: Option<Self>, now: Timestamp) -> Option<Self> {
-        // What lies further ahead was written by a clock that was wrong, and would keep everything waiting until then.
+        // A time further ahead came from a wrong clock, and would block writes until then.
         let before = before.filter(|before| before.again <= now + LONGEST_PAUSE);
         if before.is_some_and(|before| now < before.again) {
             return None;
@@ -207,7 +215,7 @@ impl Written {
 }
 
 impl Entry {
-    /// Whether this webhook is called only if this authority is trusted.
+    /// Whether this webhook's `caBundle` contains all certificates in `ca`.
     #[must_use]
     pub fn trusts(&self, authority: &str) -> bool {
         let trusted = ders(self.bundle.as_deref().unwrap_or_default());
@@ -219,7 +227,8 @@ impl Entry {
         wanted.iter().any(|authority| !self.trusts(authority))
     }
 
-    /// What others have put there stays as long as it is good; of ours, what is wanted.
+    /// Builds a JSON Patch that replaces firebreak's CAs with `cas` and retains other unexpired
+    /// certificates.
     fn patch(&self, wanted: &[&str], now: Timestamp) -> Vec<Value> {
         let bundle = self.bundle.as_deref().unwrap_or_default();
         let mut pem: String = wanted.iter().map(|pem| with_newline(pem)).collect();
@@ -253,12 +262,12 @@ fn with_newline(pem: &str) -> String {
     format!("{}\n", pem.trim_end())
 }
 
-/// The certificates in a text, those that can be read.
+/// Parses the certificates in PEM data, skipping invalid ones.
 fn ders(pem: &[u8]) -> Vec<CertificateDer<'static>> {
     CertificateDer::pem_slice_iter(pem).flatten().collect()
 }
 
-/// The certificates in a text, each as it is written there.
+/// Splits text into its PEM certificate blocks, verbatim.
 pub(super) fn blocks(text: &str) -> impl Iterator<Item = &str> {
     const END: &str = "-----END CERTIFICATE-----";
     let parts = text.split_inclusive(END);

@@ -1,4 +1,4 @@
-//! Our own authority, and the certificates that it signs.
+//! Creates firebreak's CA and the certificates that it signs.
 
 use std::time::Duration;
 
@@ -13,34 +13,35 @@ use x509_parser::time::ASN1Time;
 
 use super::Unusable;
 
-/// A certificate is good from a little before it is made: clocks differ.
+/// Certificates are backdated by this much to tolerate clock skew.
 const EARLIER: Duration = Duration::from_hours(1);
 
-/// A certificate and its key, PEM.
+/// A certificate and its private key, in PEM.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Issued {
-    /// The certificate.
+    /// PEM certificate.
     pub certificate: String,
-    /// The key.
+    /// PEM private key.
     pub key: String,
 }
 
-/// The span from now for which something is made.
+/// Validity period of a new certificate.
 #[derive(Debug, Clone, Copy)]
 pub struct Span {
-    /// When it is made.
+    /// Time of issue.
     pub now: Timestamp,
-    /// Until when it is good.
+    /// Expiry time.
     pub until: Timestamp,
 }
 
-/// Makes an authority.
+/// Generates a self-signed CA.
 ///
 /// # Errors
-/// When the span is not one that a certificate can have.
+///
+/// Fails if the validity period cannot be encoded in a certificate.
 pub fn authority(span: Span) -> Result<Issued, Unusable> {
     let mut params = params(Vec::new(), span)?;
-    // One name for each, so that a chain is never built with the wrong one.
+    // Each CA has a unique name, so that a chain is never built with the wrong one.
     let name = format!("firebreak {}", span.now.as_second());
     params.distinguished_name.push(DnType::CommonName, name);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
@@ -56,10 +57,11 @@ pub fn authority(span: Span) -> Result<Issued, Unusable> {
     })
 }
 
-/// Makes a certificate of a server with these names.
+/// Issues a serving certificate for `names`.
 ///
 /// # Errors
-/// When the authority cannot sign, or a name is none.
+///
+/// Fails if the CA cannot sign or a name is invalid.
 pub fn sign(authority: &Issued, names: &[String], span: Span) -> Result<Issued, Unusable> {
     let der = CertificateDer::from_pem_slice(authority.certificate.as_bytes())
         .map_err(|_| Unusable::NoCertificate)?;
@@ -83,13 +85,13 @@ fn params(names: Vec<String>, span: Span) -> Result<CertificateParams, Unusable>
     let mut params = CertificateParams::new(names).map_err(refused)?;
     params.distinguished_name = rcgen::DistinguishedName::new();
     let instant = |at: Timestamp| ASN1Time::from_timestamp(at.as_second());
-    let refused = |_| Unusable::Refused("a span that no certificate can have".to_owned());
+    let refused = |_| Unusable::Refused("certificate validity period is out of range".to_owned());
     params.not_before = instant(span.now - EARLIER).map_err(refused)?.to_datetime();
     params.not_after = instant(span.until).map_err(refused)?.to_datetime();
     Ok(params)
 }
 
-#[expect(clippy::needless_pass_by_value, reason = "it is given to `map_err`")]
+#[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
 fn refused(error: rcgen::Error) -> Unusable {
     Unusable::Refused(error.to_string())
 }

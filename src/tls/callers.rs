@@ -1,4 +1,4 @@
-//! The authority of those who call.
+//! CA bundle for client authentication.
 
 use std::fmt;
 use std::sync::Arc;
@@ -9,17 +9,18 @@ use rustls::server::danger::ClientCertVerifier;
 
 use super::{Unusable, certificates, provider};
 
-/// Who is answered: whoever shows a certificate of one of these authorities.
+/// Verifier that accepts client certificates signed by one of a set of CAs.
 #[derive(Clone)]
 pub struct Callers {
     pub(super) verifier: Arc<dyn ClientCertVerifier>,
 }
 
 impl Callers {
-    /// Reads the authorities.
+    /// Parses a PEM CA bundle.
     ///
     /// # Errors
-    /// When there is none, or one that cannot be read.
+    ///
+    /// Fails if it has no certificate or an invalid one.
     pub fn read(authorities: &[u8]) -> Result<Self, Unusable> {
         let mut roots = RootCertStore::empty();
         for authority in certificates(authorities)? {
@@ -35,6 +36,6 @@ impl Callers {
 
 impl fmt::Debug for Callers {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Callers").finish_non_exhaustive()
+        f.debug_struct("ClientCa").finish_non_exhaustive()
     }
 }

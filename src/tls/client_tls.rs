@@ -1,4 +1,4 @@
-//! TLS to servers that are not of this cluster, such as those that store backups.
+//! TLS client configuration for external servers, such as backup storage.
 
 use std::sync::Arc;
 
@@ -13,33 +13,37 @@ use tokio_rustls::client::TlsStream;
 
 use super::provider;
 
-/// A client that trusts the public authorities; or any certificate, where whoever configures the server
-/// says that it has none that could be verified.
+/// Builds a client configuration that trusts the public root CAs. If `verify` is false it accepts
+/// any certificate, for servers that are configured as having no verifiable one.
 ///
 /// # Errors
-/// When TLS cannot be set up.
+///
+/// Fails if TLS cannot be configured.
 pub fn outside(verifies: bool) -> anyhow::Result<ClientConfig> {
     let mut roots = RootCertStore::empty();
     roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
     let builder = ClientConfig::builder_with_provider(provider())
         .with_safe_default_protocol_versions()
-        .context("protocol versions")?;
+        .context("failed to select TLS protocol versions")?;
     if verifies {
         return Ok(builder.with_root_certificates(roots).with_no_client_auth());
     }
     let signatures = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider());
     let anyone = Anyone {
-        signatures: signatures.build().context("signatures")?,
+        signatures: signatures
+            .build()
+            .context("failed to build TLS signature verifier")?,
     };
     let builder = builder.dangerous();
     let builder = builder.with_custom_certificate_verifier(Arc::new(anyone));
     Ok(builder.with_no_client_auth())
 }
 
-/// Encrypts a connection to a server of this name or address.
+/// Performs the client handshake with `host`, a DNS name or IP address.
 ///
 /// # Errors
-/// When it is none, or the server is not trusted.
+///
+/// Fails if `host` is invalid or the server is not trusted.
 pub async fn encrypt(
     config: ClientConfig,
     host: &str,
@@ -50,7 +54,7 @@ pub async fn encrypt(
     Ok(connector.connect(name, stream).await?)
 }
 
-/// Trusts whoever has the key of the certificate that is shown.
+/// Accepts any certificate, but still verifies that the server holds its private key.
 #[derive(Debug)]
 struct Anyone {
     signatures: Arc<WebPkiServerVerifier>,

@@ -1,26 +1,27 @@
-//! What a certificate says of itself, as far as it matters here.
+//! The certificate fields that firebreak uses.
 
 use jiff::Timestamp;
 use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate};
 
 use super::Unusable;
 
-/// What a certificate says of itself.
+/// Validity period and names of a certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Facts {
-    /// From when on it is good.
+    /// Start of the validity period (`notBefore`).
     pub from: Timestamp,
-    /// Until when it is good.
+    /// End of the validity period (`notAfter`).
     pub until: Timestamp,
-    /// The names of its holder: the common name, and those of hosts.
+    /// Common names and DNS subject alternative names.
     pub names: Vec<String>,
 }
 
 impl Facts {
-    /// What the certificate in this DER says.
+    /// Parses a DER certificate.
     ///
     /// # Errors
-    /// When it is no certificate.
+    ///
+    /// Fails if `der` is not a certificate.
     pub fn read(der: &[u8]) -> Result<Self, Unusable> {
         let (_, certificate) = X509Certificate::from_der(der).map_err(|_| Unusable::Unreadable)?;
         let validity = certificate.validity();

@@ -1,7 +1,8 @@
-//! Files that somebody else keeps: read again when they change.
+//! Reloads externally managed certificate files when they change.
 //!
-//! They are compared by what they say. A Secret that is mounted changes by the swap of a link, which
-//! no watch on the file itself sees; and to read a few thousand bytes every few seconds costs nothing.
+//! The files are polled and compared by content. A mounted Secret is updated by a symlink swap,
+//! which a watch on the file itself would miss, and reading a few kilobytes every few seconds is
+//! cheap.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,10 +16,10 @@ use super::pair::Pair;
 use super::serving::Live;
 use crate::k8s::Clock;
 
-/// How often files are looked at.
+/// Interval at which the files are polled.
 pub const EVERY: Duration = Duration::from_secs(3);
 
-/// Presents what is in these files, for ever.
+/// Serves the certificate and key in these files, and reloads them on change. Never returns.
 pub async fn follow_pair(
     live: Arc<Live>,
     [certificate, key]: [PathBuf; 2],
@@ -31,7 +32,7 @@ pub async fn follow_pair(
         let facts = pair.as_ref().ok().map(|pair| pair.facts.clone());
         match (live.present(pair), facts) {
             (Ok(()), Some(facts)) => {
-                tracing::info!(until = %facts.until, "certificate read");
+                tracing::info!(until = %facts.until, "loaded serving certificate");
             }
             (Ok(()), None) => {}
             (Err(error), _) => keep_on(&live, &paths[0], &error),
@@ -40,13 +41,13 @@ pub async fn follow_pair(
     .await;
 }
 
-/// Asks for certificates of the authorities in this file, for ever.
+/// Verifies clients against the CA bundle in this file, and reloads it on change. Never returns.
 pub async fn follow_callers(live: Arc<Live>, path: PathBuf, every: Duration) {
     let paths = [path];
     follow(&paths, every, |contents| {
         let callers = contents.and_then(|[authorities]| Callers::read(authorities));
         match live.ask(callers) {
-            Ok(()) => tracing::info!(file = %paths[0].display(), "authorities of callers read"),
+            Ok(()) => tracing::info!(file = %paths[0].display(), "loaded client CA bundle"),
             Err(error) => keep_on(&live, &paths[0], &error),
         }
     })
@@ -54,15 +55,20 @@ pub async fn follow_callers(live: Arc<Live>, path: PathBuf, every: Duration) {
 }
 
 fn keep_on(live: &Live, path: &Path, error: &Unusable) {
-    let kept = if live.facts().is_some() {
-        "what was read before stays"
+    let fallback = if live.facts().is_some() {
+        "the previously loaded version stays in use"
     } else {
-        "there is nothing else"
+        "no previous version is in use"
     };
-    tracing::warn!(file = %path.display(), %error, kept, "file is of no use");
+    tracing::warn!(
+        file = %path.display(),
+        %error,
+        kept = fallback,
+        "failed to load certificate file"
+    );
 }
 
-/// Gives what the files say, whenever it is not what they said before.
+/// Calls `apply` with the contents of the files whenever they change.
 async fn follow<const N: usize>(
     paths: &[PathBuf; N],
     every: Duration,

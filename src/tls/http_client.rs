@@ -1,4 +1,5 @@
-//! One request over HTTP, on a connection of its own: whether one can be made is part of the question.
+//! Minimal HTTP client. Each request opens a new connection, because the ability to connect is part
+//! of what probes test.
 
 use bytes::Bytes;
 use http::{Request, StatusCode};
@@ -9,17 +10,18 @@ use hyper_util::rt::TokioExecutor;
 
 use crate::tls;
 
-/// How much of an answer is read, in bytes.
+/// Reading stops once the response body reaches this many bytes.
 const READ: usize = 1 << 20;
 
-/// What was answered.
+/// An HTTP response.
 pub(crate) struct Page {
     pub(crate) status: StatusCode,
-    /// Its beginning, if it is long.
+    /// Body, truncated if it is long.
     pub(crate) body: Vec<u8>,
 }
 
-/// Asks for a page. A redirection is an answer like any other. The authority is PEM; none: the public ones.
+/// Sends a request without following redirects. `ca` is a PEM CA bundle; `None` uses the public
+/// roots.
 pub(crate) async fn fetch(
     request: http::request::Builder,
     body: Vec<u8>,
@@ -45,7 +47,7 @@ pub(crate) async fn fetch(
     let (parts, mut rest) = answer.map_err(|error| chain(&error))?.into_parts();
     let mut body = Vec::new();
     while let Some(frame) = rest.frame().await {
-        let frame = frame.map_err(|error| format!("the answer was cut short: {error}"))?;
+        let frame = frame.map_err(|error| format!("failed to read response body: {error}"))?;
         body.extend_from_slice(frame.data_ref().map_or(&[], |data| &data[..]));
         if body.len() >= READ {
             break;
@@ -57,7 +59,7 @@ pub(crate) async fn fetch(
     })
 }
 
-/// An error and what caused it.
+/// Formats an error with its chain of sources.
 pub(crate) fn chain(error: &dyn std::error::Error) -> String {
     let mut told = error.to_string();
     let mut source = error.source();

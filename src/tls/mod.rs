@@ -1,6 +1,7 @@
-//! Certificates, and the only door to TLS.
+//! Certificate management and TLS. This is the only module that uses the TLS crates.
 //!
-//! TLS 1.2 with authenticated encryption and TLS 1.3, by rustls with ring; HTTP/2 and HTTP/1.1 by ALPN.
+//! Supports TLS 1.2 with authenticated encryption and TLS 1.3, using rustls with ring. ALPN
+//! negotiates HTTP/2 or HTTP/1.1.
 
 #![allow(
     clippy::disallowed_methods,
@@ -31,47 +32,46 @@ pub use client_tls::{encrypt, outside};
 pub use self_signed::Throwaway;
 pub use serving::{Live, Protocol, Secured};
 
-/// Why something that should be a certificate, a key or an authority cannot be used.
+/// Error in loading or issuing a certificate, key or CA.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Unusable {
-    /// There is no certificate in it.
-    #[error("no certificate in PEM")]
+    /// The PEM data contains no certificate.
+    #[error("no certificate found in PEM data")]
     NoCertificate,
-    /// There is no key in it.
-    #[error("no private key in PEM")]
+    /// The PEM data contains no usable private key.
+    #[error("no private key found in PEM data")]
     NoKey,
-    /// It is one that cannot be read.
-    #[error("a certificate that cannot be read")]
+    /// A certificate cannot be parsed.
+    #[error("failed to parse certificate")]
     Unreadable,
-    /// The key is another's.
-    #[error("the key does not belong to the certificate")]
+    /// The private key does not match the certificate.
+    #[error("the private key does not match the certificate")]
     Mismatch,
-    /// It is over.
+    /// The certificate has expired.
     #[error("the certificate expired at {0}")]
     Expired(jiff::Timestamp),
-    /// Something else.
+    /// Any other error.
     #[error("{0}")]
     Refused(String),
 }
 
-/// A client that trusts this authority alone.
+/// Builds a client configuration that trusts only the PEM certificates in `ca`.
 ///
 /// # Errors
-/// When the PEM holds no certificate.
+///
+/// Fails if `ca` contains no valid certificate.
 pub fn client(authority: &str) -> anyhow::Result<ClientConfig> {
     let mut roots = RootCertStore::empty();
-    for certificate in certificates(authority.as_bytes()).context("certificate of the authority")? {
-        roots
-            .add(certificate)
-            .context("certificate of the authority")?;
+    for certificate in certificates(authority.as_bytes()).context("invalid CA certificate")? {
+        roots.add(certificate).context("invalid CA certificate")?;
     }
     let config = ClientConfig::builder_with_provider(provider())
         .with_safe_default_protocol_versions()
-        .context("protocol versions")?;
+        .context("failed to select TLS protocol versions")?;
     Ok(config.with_root_certificates(roots).with_no_client_auth())
 }
 
-/// The certificates in a PEM, at least one.
+/// Parses the certificates in PEM data. Fails if there are none.
 fn certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, Unusable> {
     let read: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     let read = read.map_err(|_| Unusable::Unreadable)?;

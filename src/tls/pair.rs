@@ -1,4 +1,4 @@
-//! A certificate with its key.
+//! A certificate chain with its private key.
 
 use std::fmt;
 use std::sync::Arc;
@@ -11,19 +11,21 @@ use rustls::sign::CertifiedKey;
 use super::facts::Facts;
 use super::{Unusable, certificates, provider};
 
-/// A certificate, those that vouch for it, and its key.
+/// A certificate chain and its matching private key.
 #[derive(Clone)]
 pub struct Pair {
     pub(super) certified: Arc<CertifiedKey>,
-    /// What the certificate says of itself.
+    /// Validity period and names of the leaf certificate.
     pub facts: Facts,
 }
 
 impl Pair {
-    /// Reads a pair that is good at `now`.
+    /// Parses a PEM certificate chain and key.
     ///
     /// # Errors
-    /// When one of the two cannot be read, they do not belong together, or it is over.
+    ///
+    /// Fails if either cannot be parsed, they do not match, or the certificate has expired at
+    /// `now`.
     pub fn read(certificate: &[u8], key: &[u8], now: Timestamp) -> Result<Self, Unusable> {
         let chain = certificates(certificate)?;
         let first = chain.first().ok_or(Unusable::NoCertificate)?;
@@ -32,7 +34,7 @@ impl Pair {
             return Err(Unusable::Expired(facts.until));
         }
         let key = PrivateKeyDer::from_pem_slice(key).map_err(|_| Unusable::NoKey)?;
-        // What the library says of a key it does not take could quote it.
+        // Discard the library's error message, which could quote the key.
         let certified = CertifiedKey::from_der(chain, key, &provider()).map_err(|error| {
             let other = matches!(error, rustls::Error::InconsistentKeys(_));
             if other {
@@ -48,10 +50,10 @@ impl Pair {
     }
 }
 
-/// The key is never shown.
+/// Omits the private key.
 impl fmt::Debug for Pair {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Pair")
+        f.debug_struct("CertPair")
             .field("facts", &self.facts)
             .finish_non_exhaustive()
     }

@@ -1,8 +1,8 @@
-//! What is kept of our own authority and certificate, and what is next to be done with it.
+//! State and rotation logic of the self-signed CA and serving certificate.
 //!
-//! The key of the authority is kept beside the certificate. So a certificate is renewed without a
-//! write to the webhook configurations, which somebody may not allow or may undo; and what the key can
-//! sign is trusted nowhere but in those configurations, where the certificate's own key is as good.
+//! The CA key is stored with the certificate, so renewal needs no write to the webhook
+//! configurations, which may be forbidden or reverted. This adds no risk: the CA is trusted only in
+//! those configurations, where the serving key is just as powerful.
 
 use std::time::Duration;
 
@@ -13,19 +13,19 @@ use super::facts::Facts;
 use super::pair::Pair;
 use super::{Unusable, certificates};
 
-/// For how long things are good, and how early they are replaced.
+/// Lifetimes of certificates and timing of their rotation.
 #[derive(Debug, Clone, Copy)]
 pub struct Terms {
-    /// An authority.
+    /// Lifetime of a CA.
     pub authority: Duration,
-    /// A certificate.
+    /// Lifetime of a serving certificate.
     pub certificate: Duration,
-    /// How long before its end it is renewed.
+    /// Time before expiry at which the serving certificate is renewed.
     pub renewal: Duration,
-    /// How long a new authority has been in every webhook configuration before it signs: as long as
-    /// the last API server may take to notice.
+    /// Time for which a new CA must be in every webhook configuration before it signs, so that
+    /// every API server has picked it up.
     pub settling: Duration,
-    /// How long an authority stays trusted after its last certificate was replaced.
+    /// Time for which an old CA stays trusted after its last certificate was replaced.
     pub overlap: Duration,
 }
 
@@ -43,30 +43,30 @@ impl Default for Terms {
     }
 }
 
-/// What is kept. It is never shown: there are keys in it.
+/// Stored CAs and serving certificate. It contains private keys, so it does not implement `Debug`.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Kept {
-    /// The authority that signs.
+    /// The signing CA.
     pub authority: Issued,
-    /// Those that signed before and are still trusted.
+    /// Previous CAs that are still trusted.
     pub former: Vec<String>,
-    /// The one that will sign, once it is trusted everywhere.
+    /// The next CA, which signs once it is trusted everywhere.
     pub next: Option<Issued>,
-    /// Since when that is so.
+    /// Time since which `next` has been trusted everywhere.
     pub trusted: Option<Timestamp>,
-    /// What is presented.
+    /// The serving certificate.
     pub leaf: Issued,
 }
 
 impl Kept {
-    /// Whether what is presented is a certificate with its key, be it over or not.
+    /// Whether the serving certificate and key parse and match, ignoring expiry.
     #[must_use]
     pub fn is_readable(&self) -> bool {
         let Issued { certificate, key } = &self.leaf;
         Pair::read(certificate.as_bytes(), key.as_bytes(), Timestamp::MIN).is_ok()
     }
 
-    /// Every authority that is to be trusted, the one that signs first.
+    /// Returns all CAs that must be trusted, starting with the signing CA.
     pub fn wanted(&self) -> impl Iterator<Item = &str> {
         let next = self.next.as_ref().map(|next| next.certificate.as_str());
         let former = self.former.iter().map(String::as_str);
@@ -78,36 +78,43 @@ impl Kept {
     }
 }
 
-/// What a step is decided by.
+/// Inputs of a rotation step.
 #[derive(Clone, Copy)]
 pub struct Situation<'s> {
-    /// The names that the certificate has to have.
+    /// Names that the serving certificate must have.
     pub names: &'s [String],
-    /// Whether every webhook configuration trusts this authority.
+    /// Whether every webhook configuration trusts the given CA.
     pub trusts: &'s dyn Fn(&str) -> bool,
-    /// For how long things are good.
+    /// Lifetimes and rotation timing.
     pub terms: &'s Terms,
-    /// The instant.
+    /// Current time.
     pub now: Timestamp,
 }
 
-/// What is to be kept instead, and why; nothing where all is well.
+/// Returns the next state and the reason for the change, or `None` if no change is needed.
 ///
 /// # Errors
-/// When something cannot be made.
+///
+/// Fails if a certificate cannot be issued.
 pub fn step(
     kept: Option<&Kept>,
     at: Situation<'_>,
 ) -> Result<Option<(Kept, &'static str)>, Unusable> {
     let Some(kept) = kept else {
-        return Ok(Some((at.fresh()?, "there was nothing")));
+        return Ok(Some((at.fresh()?, "no certificate existed")));
     };
     let Ok(leaf) = facts(&kept.leaf.certificate) else {
-        return Ok(Some((at.fresh()?, "what was there cannot be read")));
+        return Ok(Some((
+            at.fresh()?,
+            "the stored certificate could not be parsed",
+        )));
     };
     let over = leaf.until <= at.now;
     if !kept.is_readable() {
-        return Ok(Some((at.fresh()?, "what was there is no pair")));
+        return Ok(Some((
+            at.fresh()?,
+            "the stored certificate and key were not a valid pair",
+        )));
     }
     if let Some(step) = at.introduce(kept, over)? {
         return Ok(Some(step));
@@ -118,7 +125,7 @@ pub fn step(
             leaf,
             ..kept.clone()
         };
-        return Ok(Some((kept, "the certificate is renewed")));
+        return Ok(Some((kept, "renewed the serving certificate")));
     }
     Ok(at.forget(kept, &leaf))
 }
@@ -140,8 +147,8 @@ impl Situation<'_> {
         })
     }
 
-    /// A certificate that does not outlive its authority, and is good until `before` at least, when the one ends that it
-    /// replaces: where the clock is behind, it would be over sooner.
+    /// Issues a serving certificate that does not outlive its CA. Within that limit it is valid at
+    /// least until `previous_expiry`, so that a clock that is behind cannot shorten the validity.
     fn leaf(&self, authority: &Issued, before: Timestamp) -> Result<Issued, Unusable> {
         let end = facts(&authority.certificate)?.until;
         let until = end.min(before.max(self.now + self.terms.certificate));
@@ -149,8 +156,8 @@ impl Situation<'_> {
         sign(authority, self.names, Span { now, until })
     }
 
-    /// A new authority is trusted everywhere first, and only then does it sign: at no instant does
-    /// an API server see a certificate that it does not trust.
+    /// Advances CA rotation. A new CA signs only after it is trusted everywhere, so that an API
+    /// server never sees a certificate that it does not trust.
     fn introduce(&self, kept: &Kept, over: bool) -> Result<Option<(Kept, &'static str)>, Unusable> {
         let Some(next) = &kept.next else {
             let good = facts(&kept.authority.certificate).is_ok_and(|authority| {
@@ -165,21 +172,21 @@ impl Situation<'_> {
                 trusted: None,
                 ..kept.clone()
             };
-            return Ok(Some((kept, "an authority is introduced")));
+            return Ok(Some((kept, "generated a new CA")));
         };
         let trusted = (self.trusts)(&next.certificate);
         let settled = |since| trusted && since <= self.now - self.terms.settling;
         if over || kept.trusted.is_some_and(settled) {
-            return Ok(Some((self.promote(kept, next)?, "the new authority signs")));
+            return Ok(Some((self.promote(kept, next)?, "switched to the new CA")));
         }
         let since = trusted.then(|| kept.trusted.unwrap_or(self.now));
         if since == kept.trusted {
             return Ok(None);
         }
         let why = if trusted {
-            "the new authority is trusted everywhere"
+            "all webhook configurations trust the new CA"
         } else {
-            "the new authority is not trusted everywhere any more"
+            "a webhook configuration no longer trusts the new CA"
         };
         let trusted = since;
         let kept = Kept {
@@ -210,14 +217,14 @@ impl Situation<'_> {
             return false;
         }
         let named = |name: &String| leaf.names.contains(name);
-        // One that ends with its authority is not renewed over and over.
+        // A certificate that expires with its CA must not be renewed repeatedly.
         let ends = leaf.until <= self.now + self.terms.renewal && leaf.until < authority.until;
-        // Made by a clock that was ahead: nobody takes it yet.
+        // Issued by a clock that was ahead, so clients do not accept it yet.
         let early = leaf.from > self.now;
         ends || early || !self.names.iter().all(named)
     }
 
-    /// Trusts no longer what has signed nothing for a while.
+    /// Drops the previous CAs once the overlap period has passed.
     fn forget(&self, kept: &Kept, leaf: &Facts) -> Option<(Kept, &'static str)> {
         let over = leaf.from < self.now - self.terms.overlap;
         if kept.former.is_empty() || !over {
@@ -228,11 +235,11 @@ impl Situation<'_> {
             former,
             ..kept.clone()
         };
-        Some((kept, "the former authority is forgotten"))
+        Some((kept, "removed the previous CA"))
     }
 }
 
-/// What the first certificate of a PEM says of itself.
+/// Parses the first certificate in PEM data.
 fn facts(pem: &str) -> Result<Facts, Unusable> {
     let chain = certificates(pem.as_bytes())?;
     Facts::read(chain.first().ok_or(Unusable::NoCertificate)?)

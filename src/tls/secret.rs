@@ -1,7 +1,8 @@
-//! The Secret in which our own authority and certificate are kept.
+//! The Secret that stores the self-signed CA and serving certificate.
 //!
-//! Every replica reads it and presents what is in it. The leader writes it, by compare-and-swap; and so
-//! does who has waited for that in vain: a leader may have its certificate in files.
+//! Every replica reads it and serves the certificate. The leader writes it with a `resourceVersion`
+//! precondition. A replica that has waited too long for the Secret creates it itself, because the
+//! leader may be in mode `Files`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,28 +22,28 @@ use super::rotation::{Kept, Situation, Terms, step};
 use super::serving::Live;
 use crate::k8s::Clock;
 
-/// How often the Secret and the webhook configurations are looked at.
+/// Interval at which the Secret and the webhook configurations are polled.
 pub const EVERY: Duration = Duration::from_secs(10);
-/// How often, while there is nothing to present.
+/// Poll interval while no certificate is loaded.
 const SOON: Duration = Duration::from_secs(1);
-/// How long nothing may be there until a replica does not wait for the leader any more.
+/// Time for which a replica waits for the leader to create the Secret.
 const PATIENCE: Duration = Duration::from_mins(2);
 
-/// Since when the next authority has been trusted everywhere.
+/// Annotation with the time since which the next CA has been trusted everywhere.
 const TRUSTED: &str = "firebreak.dev/next-authority-trusted-since";
 
-/// Where things are.
+/// Client and object names for managing the self-signed certificate.
 #[derive(Clone)]
 pub struct Place {
-    /// The client of the API server.
+    /// Kubernetes API client.
     pub client: Client,
-    /// Our namespace.
+    /// Namespace of the Secret and the Service.
     pub namespace: String,
-    /// The Secret.
+    /// Name of the Secret.
     pub secret: String,
-    /// The Service by whose name we are called.
+    /// Name of the webhook Service.
     pub service: String,
-    /// The webhook configurations that lead to it.
+    /// Names of the webhook configurations that call the Service.
     pub webhooks: Vec<String>,
 }
 
@@ -51,13 +52,13 @@ impl Place {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
-    /// The webhook configurations.
+    /// Returns the `caBundle` injector for the webhook configurations.
     fn bundles(&self) -> Bundles {
         let service = (self.namespace.as_str(), self.service.as_str());
         Bundles::new(self.client.clone(), self.webhooks.clone(), service)
     }
 
-    /// The names by which the Service is called.
+    /// Returns the DNS names of the Service.
     fn names(&self) -> Vec<String> {
         let short = format!("{}.{}", self.service, self.namespace);
         ["svc", "svc.cluster.local"]
@@ -66,7 +67,7 @@ impl Place {
     }
 }
 
-/// Presents what is in the Secret, for ever.
+/// Serves the certificate in the Secret, and reloads it on change. Never returns.
 pub async fn follow(place: Place, live: Arc<Live>, now: Clock, every: Duration) {
     let secrets = place.secrets();
     let mut before = None;
@@ -97,13 +98,13 @@ pub async fn follow(place: Place, live: Arc<Live>, now: Clock, every: Duration) 
     }
 }
 
-/// Makes what is missing, once.
+/// Runs one reconcile pass to create the missing Secret.
 async fn make(place: &Place, now: &Clock) {
     let (terms, mut bundles) = (Terms::default(), place.bundles());
     if let Err(error) = round(place, &mut bundles, (&terms, now), &mut None).await {
         tracing::warn!(
             error,
-            "nobody makes a certificate, and it could not be made here"
+            "failed to create certificate Secret after waiting for the leader to create it"
         );
     }
 }
@@ -111,23 +112,25 @@ async fn make(place: &Place, now: &Clock) {
 fn present(live: &Live, leaf: &Result<Option<Issued>, String>, secret: &str, now: &Clock) {
     let pair = match leaf {
         Ok(Some(leaf)) => Pair::read(leaf.certificate.as_bytes(), leaf.key.as_bytes(), now()),
-        Ok(None) => Err(Unusable::Refused(format!("Secret {secret:?} is not there"))),
-        Err(error) => Err(Unusable::Refused(format!("Secret {secret:?}: {error}"))),
+        Ok(None) => Err(Unusable::Refused(format!("Secret {secret:?} not found"))),
+        Err(error) => Err(Unusable::Refused(format!(
+            "failed to get Secret {secret:?}: {error}"
+        ))),
     };
     let until = pair.as_ref().ok().map(|pair| pair.facts.until.to_string());
     match live.present(pair) {
-        Ok(()) => tracing::info!(until, "certificate read"),
-        Err(error) => tracing::warn!(%error, "the Secret is of no use"),
+        Ok(()) => tracing::info!(until, "loaded serving certificate"),
+        Err(error) => tracing::warn!(%error, "failed to load serving certificate from Secret"),
     }
 }
 
-/// Keeps the Secret and the webhook configurations in order, for ever: the leader's duty.
+/// Reconciles the Secret and the webhook configurations. Runs on the leader and never returns.
 pub async fn keep(place: Place, terms: Terms, now: Clock, every: Duration) {
     let mut bundles = place.bundles();
     let mut remembered = None;
     loop {
         if let Err(error) = round(&place, &mut bundles, (&terms, &now), &mut remembered).await {
-            tracing::warn!(error, "certificates are not in order");
+            tracing::warn!(error, "failed to reconcile certificate Secret and caBundle");
         }
         sleep(every).await;
     }
@@ -148,7 +151,8 @@ async fn round(
         .map_err(failed)?;
     let found = secret.as_ref().map(read);
     let found = found.filter(|kept| *kept != Kept::default());
-    // What somebody has deleted or spoilt is still presented: better put back than made anew.
+    // Replicas still serve a certificate that was deleted or corrupted in the Secret, so restoring
+    // it is better than issuing a new one.
     let good = found.clone().filter(Kept::is_readable);
     let known = good
         .or_else(|| remembered.clone())
@@ -165,13 +169,16 @@ async fn round(
         (Some((kept, why)), _) => (kept, Some(why)),
         (None, Some(kept)) => {
             let spoilt = found.as_ref() != Some(&kept);
-            (kept, spoilt.then_some("it was deleted or spoilt"))
+            (
+                kept,
+                spoilt.then_some("restored after it was deleted or corrupted"),
+            )
         }
         (None, None) => return Ok(()),
     };
     if let Some(why) = why {
         write(place, secret, &kept).await?;
-        tracing::info!(secret = place.secret, why, "Secret written");
+        tracing::info!(secret = place.secret, why, "wrote certificate Secret");
     }
     let wanted: Vec<&str> = kept.wanted().collect();
     bundles.write(&wanted, now()).await.map_err(failed)?;
@@ -179,7 +186,7 @@ async fn round(
     Ok(())
 }
 
-/// Writes the Secret in place of what was read.
+/// Creates the Secret, or replaces `existing` with a `resourceVersion` precondition.
 async fn write(place: &Place, before: Option<Secret>, kept: &Kept) -> Result<(), String> {
     let (secrets, create) = (place.secrets(), before.is_none());
     let mut secret = before.unwrap_or_else(|| Secret {

@@ -1,4 +1,4 @@
-//! Certificates for one run, for the demo and for tests.
+//! Ephemeral self-signed certificates for the demo and for tests.
 
 use std::sync::Arc;
 
@@ -12,29 +12,29 @@ use rcgen::{
 use super::pair::Pair;
 use super::serving::Live;
 
-/// A certificate authority made for one run, and a server certificate of it. The keys live in
-/// memory only.
+/// An ephemeral CA and a serving certificate signed by it. The keys exist only in memory.
 pub struct Throwaway {
-    /// The authority's certificate, PEM.
+    /// PEM certificate of the CA.
     pub authority: String,
-    /// The certificate of the server.
+    /// The serving certificate.
     pub live: Arc<Live>,
 }
 
 impl Throwaway {
-    /// Makes an authority and a certificate for these host names and addresses.
+    /// Generates a CA and a certificate for these host names and IP addresses.
     ///
     /// # Errors
-    /// When a name is not valid in a certificate.
+    ///
+    /// Fails if a name is not valid in a certificate.
     pub fn new(names: &[&str]) -> anyhow::Result<Self> {
         let authority = authority()?;
         let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
-        let mut leaf = CertificateParams::new(names).context("names of the certificate")?;
+        let mut leaf = CertificateParams::new(names).context("invalid certificate names")?;
         leaf.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-        let key = KeyPair::generate().context("key of the server")?;
+        let key = KeyPair::generate().context("failed to generate server key")?;
         let certificate = leaf
             .signed_by(&key, &authority)
-            .context("certificate of the server")?;
+            .context("failed to sign serving certificate")?;
         let key = key.serialize_pem();
         let pair = Pair::read(
             certificate.pem().as_bytes(),
@@ -42,7 +42,8 @@ impl Throwaway {
             Timestamp::now(),
         );
         let live = Live::new(false);
-        live.present(pair).context("certificate and key")?;
+        live.present(pair)
+            .context("failed to load serving certificate and key")?;
         Ok(Self {
             authority: authority.pem(),
             live: Arc::new(live),
@@ -54,9 +55,9 @@ fn authority() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
     let mut params = CertificateParams::default();
     params
         .distinguished_name
-        .push(DnType::CommonName, "firebreak throwaway authority");
+        .push(DnType::CommonName, "firebreak ephemeral CA");
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-    let key = KeyPair::generate().context("key of the authority")?;
-    CertifiedIssuer::self_signed(params, key).context("certificate of the authority")
+    let key = KeyPair::generate().context("failed to generate CA key")?;
+    CertifiedIssuer::self_signed(params, key).context("failed to self-sign CA certificate")
 }

@@ -1,4 +1,4 @@
-//! The certificate that is presented now, and the handshakes it is presented in.
+//! The reloadable serving certificate and the server side of the TLS handshake.
 
 use std::fmt;
 use std::io;
@@ -19,10 +19,10 @@ use super::facts::Facts;
 use super::pair::Pair;
 use super::{Unusable, provider};
 
-/// What is spoken, best first.
+/// ALPN protocols, in order of preference.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
 
-/// Which HTTP both sides have agreed on.
+/// HTTP version negotiated by ALPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Protocol {
     /// HTTP/1.1.
@@ -31,17 +31,17 @@ pub enum Protocol {
     Http2,
 }
 
-/// A connection after its handshake.
+/// An established TLS connection.
 pub struct Secured {
-    /// What is read and written.
+    /// Encrypted stream.
     pub stream: TlsStream<TcpStream>,
-    /// Which HTTP is spoken.
+    /// Negotiated HTTP version.
     pub protocol: Protocol,
-    /// The names in the caller's certificate; none where it was not asked for.
+    /// Names in the client certificate. Empty if client authentication is disabled.
     pub caller: Vec<String>,
 }
 
-/// The certificate that is presented now. It is replaced while connections go on.
+/// The current serving certificate. It can be replaced without closing connections.
 pub struct Live {
     parts: Mutex<Parts>,
     served: ArcSwapOption<ServerConfig>,
@@ -51,20 +51,21 @@ pub struct Live {
 struct Parts {
     pair: Option<Pair>,
     asked: Asked,
-    /// What is wrong with the newest pair, and with the newest authority.
+    /// Errors from the latest load of the serving certificate and of the client CA.
     troubles: [Option<String>; 2],
 }
 
-/// Whether callers are asked for a certificate.
+/// State of client authentication.
 enum Asked {
     No,
-    /// They are, but by which authority is not known.
+    /// Enabled, but the CA has not been loaded yet.
     NotYet,
     By(Callers),
 }
 
 impl Live {
-    /// Nothing is presented yet. With `asks`, nothing is either before it is known who may call.
+    /// Creates an instance without a certificate. With `require_client_cert`, handshakes also fail
+    /// until the client CA is loaded.
     #[must_use]
     pub fn new(asks: bool) -> Self {
         let asked = if asks { Asked::NotYet } else { Asked::No };
@@ -79,10 +80,11 @@ impl Live {
         }
     }
 
-    /// Presents this pair from the next handshake on; what is no pair changes nothing.
+    /// Serves `pair` from the next handshake on. An `Err` leaves the current certificate in place.
     ///
     /// # Errors
-    /// What was wrong with it.
+    ///
+    /// Returns the error in `pair`.
     pub fn present(&self, pair: Result<Pair, Unusable>) -> Result<(), Unusable> {
         self.change(|parts| {
             parts.troubles[0] = pair
@@ -94,10 +96,11 @@ impl Live {
         })
     }
 
-    /// Asks callers for a certificate of these authorities; what is none changes nothing.
+    /// Requires client certificates signed by `client_ca`. An `Err` leaves the current CA in place.
     ///
     /// # Errors
-    /// What was wrong with them.
+    ///
+    /// Returns the error in `client_ca`.
     pub fn ask(&self, callers: Result<Callers, Unusable>) -> Result<(), Unusable> {
         self.change(|parts| {
             let trouble = |error: &Unusable| format!("clientAuthority: {error}");
@@ -119,13 +122,13 @@ impl Live {
         outcome
     }
 
-    /// How often something was to be changed, whether or not it was.
+    /// Subscribes to the number of update attempts, successful or not.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<u64> {
         self.changes.subscribe()
     }
 
-    /// What the certificate says of itself that is presented now.
+    /// Returns the validity and names of the certificate that is being served.
     #[must_use]
     pub fn facts(&self) -> Option<Facts> {
         self.served.load().as_ref()?;
@@ -133,7 +136,7 @@ impl Live {
         parts.pair.as_ref().map(|pair| pair.facts.clone())
     }
 
-    /// What keeps connections from being accepted, or nothing does.
+    /// Returns the reason why connections cannot be accepted, or `None` if they can.
     #[must_use]
     pub fn missing(&self, now: Timestamp) -> Option<String> {
         match self.facts() {
@@ -148,20 +151,21 @@ impl Live {
                     .map(String::as_str)
                     .collect();
                 Some(match troubles.as_slice() {
-                    [] => "no certificate yet".to_owned(),
+                    [] => "no serving certificate loaded yet".to_owned(),
                     troubles => troubles.join("; "),
                 })
             }
         }
     }
 
-    /// Shakes hands.
+    /// Performs the server handshake.
     ///
     /// # Errors
-    /// When there is no certificate yet, or the two sides do not agree.
+    ///
+    /// Fails if no certificate is loaded yet or the handshake fails.
     pub async fn secure(&self, stream: TcpStream) -> io::Result<Secured> {
         let Some(config) = self.served.load_full() else {
-            return Err(io::Error::other("no certificate yet"));
+            return Err(io::Error::other("no serving certificate loaded yet"));
         };
         let stream = TlsAcceptor::from(config).accept(stream).await?;
         let session = stream.get_ref().1;
@@ -181,7 +185,8 @@ impl Live {
 }
 
 impl Parts {
-    /// How hands are shaken with these parts; not at all while one is missing.
+    /// Builds the server configuration. Returns `None` while the certificate or a required client
+    /// CA is missing.
     fn served(&self) -> Result<Option<ServerConfig>, Unusable> {
         let verifier = match &self.asked {
             Asked::No => Arc::new(NoClientAuth),
@@ -202,7 +207,7 @@ impl Parts {
     }
 }
 
-/// One certificate, whoever is asked for.
+/// Resolver that returns the same certificate for every server name.
 struct Only(Arc<CertifiedKey>);
 
 impl ResolvesServerCert for Only {
@@ -213,6 +218,6 @@ impl ResolvesServerCert for Only {
 
 impl fmt::Debug for Only {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Only").finish_non_exhaustive()
+        f.debug_struct("SingleCertResolver").finish_non_exhaustive()
     }
 }

@@ -1,5 +1,5 @@
-//! Exemplars: of each bucket of a latency the newest answer in it whose span was sent, so that a slow one can be looked
-//! up. Only OpenMetrics has a place for them.
+//! Exemplars: for each latency bucket, the newest request whose span was exported, so that a slow
+//! request can be looked up. Only OpenMetrics supports them.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -9,19 +9,20 @@ use jiff::Timestamp;
 
 use super::table::{Kind, Row};
 
-/// An answer, by its trace.
+/// Trace ID and duration of one request.
 struct Exemplar {
     trace: String,
     seconds: f64,
     at: Timestamp,
 }
 
-/// The newest of each bucket: by its series, up to the bound, and by the bits of the bound.
+/// Newest exemplar of each bucket, keyed by the series text before `le` and the bits of the upper
+/// bound.
 #[derive(Default)]
 pub(super) struct Exemplars(Mutex<BTreeMap<(String, u64), Exemplar>>);
 
 impl Exemplars {
-    /// Takes note of an answer that took so long.
+    /// Stores an exemplar for the bucket that contains `elapsed`.
     pub(super) fn note(&self, row: &Row, labels: &[&str], (took, trace): (Duration, &str)) {
         let Kind::Histogram(buckets) = row.kind else {
             return;
@@ -41,7 +42,7 @@ impl Exemplars {
         all.insert((series, bound), exemplar);
     }
 
-    /// What stands behind a bucket; nothing where there is none.
+    /// Returns the exemplar suffix for a bucket line, or an empty string if there is none.
     pub(super) fn behind(&self, series: &str, bound: &str) -> String {
         let Ok(bound) = bound.parse::<f64>() else {
             return String::new();

@@ -1,5 +1,6 @@
-//! How sanctioned experiments stand: numbers that are set, as a function of all that there is. The leader tells them
-//! anew each round, also those of runs that were over before it began: what is rare is told until it happens again.
+//! Gauges of sanctioned experiments, computed from all current objects. The leader replaces them on
+//! every reconcile pass. Runs that closed before it was elected are included, so a rare event stays
+//! reported until it recurs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +14,7 @@ use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
 
-/// What is told here. Of these there is nothing but what a round tells.
+/// Families that this module computes. Each reconcile pass replaces all their series.
 pub const FAMILIES: &[Family] = &[
     Family::Phase,
     Family::FaultEnd,
@@ -43,7 +44,7 @@ pub const FAMILIES: &[Family] = &[
     Family::StoppedSince,
 ];
 
-/// The phases of an open run.
+/// Phases of an open run.
 pub(super) const PHASES: [PhaseWord; 9] = [
     PhaseWord::Pending,
     PhaseWord::Preflight,
@@ -56,7 +57,7 @@ pub(super) const PHASES: [PhaseWord; 9] = [
     PhaseWord::Closing,
 ];
 
-/// A number of a run that is over, where it has one.
+/// A family, and a function that reads its value from a finished run.
 type Last = (Family, fn(&ExperimentRunStatus) -> Option<f64>);
 
 const LAST: &[Last] = &[
@@ -78,53 +79,53 @@ const LAST: &[Last] = &[
     }),
 ];
 
-/// An experiment.
+/// State of one experiment, as input to the gauges.
 #[derive(Debug, Clone)]
 pub struct Standing {
-    /// How its series are named.
+    /// Labels of the experiment's series.
     pub whose: Whose,
-    /// When it was made.
+    /// Creation time.
     pub made: Timestamp,
-    /// Whether no tick starts a run.
+    /// Whether the schedules are suspended.
     pub suspended: bool,
-    /// The disaster-recovery scenario that it is for, where it says so.
+    /// Disaster-recovery scenario that the experiment covers, if declared.
     pub scenario: Option<String>,
-    /// What it tells of itself.
+    /// Status of the SanctionedExperiment.
     pub status: SanctionedExperimentStatus,
-    /// What it is aimed at, where that can be seen.
+    /// State of the target, if it can be observed.
     pub target: Option<Target>,
 }
 
-/// What an experiment is aimed at.
+/// State of an experiment's target.
 #[derive(Debug, Clone, Default)]
 pub struct Target {
-    /// How many of its members are healthy.
+    /// Number of healthy members.
     pub healthy: u32,
-    /// How many must be.
+    /// Minimum number of healthy members.
     pub minimum: u32,
-    /// How many there should be.
+    /// Desired number of members.
     pub desired: u32,
-    /// How many seconds a replica lags behind, where anything tells.
+    /// Replication lag in seconds, if reported.
     pub lag: Option<f64>,
-    /// When its newest backup was finished, where one is known.
+    /// Completion time of the newest backup, if known.
     pub backup: Option<Timestamp>,
 }
 
-/// A run.
+/// State of one run, as input to the gauges.
 #[derive(Debug, Clone, Copy)]
 pub struct Kept<'a> {
-    /// Its namespace.
+    /// Namespace of the run.
     pub namespace: &'a str,
-    /// Its name.
+    /// Name of the run.
     pub name: &'a str,
-    /// What was asked for.
+    /// Spec of the run.
     pub spec: &'a ExperimentRunSpec,
-    /// What it tells of itself.
+    /// Status of the run.
     pub status: &'a ExperimentRunStatus,
 }
 
 impl Kept<'_> {
-    /// How its series are named.
+    /// Returns the labels of the run's experiment.
     #[must_use]
     pub fn whose(&self) -> Whose {
         let of = (self.namespace, self.spec.experiment.as_str());
@@ -132,7 +133,7 @@ impl Kept<'_> {
     }
 }
 
-/// How everything stands: the experiments, and their runs, the newest first.
+/// Computes the gauges of experiments and their runs. `runs` must be sorted newest first.
 #[must_use]
 pub fn standing(experiments: &[Standing], runs: &[Kept<'_>]) -> Vec<Sample> {
     let mut all: Vec<Sample> = experiments.iter().flat_map(of_experiment).collect();
@@ -153,7 +154,7 @@ pub fn standing(experiments: &[Standing], runs: &[Kept<'_>]) -> Vec<Sample> {
     all
 }
 
-/// Of the scenarios that the experiments of a namespace are for, the share that one of them has passed.
+/// Computes, per namespace, the fraction of declared scenarios that have a passed run.
 fn coverage(experiments: &[Standing], passed: &BTreeSet<[&str; 2]>) -> Vec<Sample> {
     let mut scenarios: BTreeMap<(&str, &str), bool> = BTreeMap::new();
     for it in experiments {
@@ -183,7 +184,8 @@ fn coverage(experiments: &[Standing], passed: &BTreeSet<[&str; 2]>) -> Vec<Sampl
     counts.into_iter().map(share).collect()
 }
 
-/// Emergency stops by when they were made; none where they cannot be read, and everything is taken for stopped.
+/// Computes the emergency stop gauges from the creation times of the EmergencyStops. `None` means
+/// that they cannot be read, which counts as stopped.
 #[must_use]
 pub fn stops(made: Option<&[Timestamp]>) -> Vec<Sample> {
     let engaged = made.is_none_or(|made| !made.is_empty());
@@ -193,7 +195,7 @@ pub fn stops(made: Option<&[Timestamp]>) -> Vec<Sample> {
     since.into_iter().chain([engaged]).collect()
 }
 
-/// What is promised, by what it is of and where each promise is in its life.
+/// Counts reservations by subject and state.
 #[must_use]
 pub fn reservations<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample> {
     let mut counts: BTreeMap<(&str, String), u32> = BTreeMap::new();
@@ -209,7 +211,8 @@ pub fn reservations<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample
     counts.into_iter().map(one).collect()
 }
 
-/// Whether it is known how it ended, and it was not skipped: what is skipped says nothing of what was tried before.
+/// Whether the run has an outcome other than `Skipped`. A skipped run must not hide the results of
+/// an earlier one.
 fn has_tried(run: &Kept<'_>) -> bool {
     let outcome = run.status.outcome;
     outcome.is_some_and(|outcome| outcome != OutcomeWord::Skipped)
@@ -236,7 +239,7 @@ fn of_experiment(it: &Standing) -> Vec<Sample> {
     own.into_iter().flatten().chain(target).collect()
 }
 
-/// How far ticks are apart on average.
+/// Returns the mean interval between `ticks`, in seconds.
 fn period(ticks: &[Moment]) -> Option<f64> {
     let (first, last) = (ticks.first()?, ticks.last()?);
     let gaps = u32::try_from(ticks.len()).ok()?.checked_sub(1)?;
@@ -286,7 +289,7 @@ fn of_open(run: &Kept<'_>) -> Vec<Sample> {
     all
 }
 
-/// What the newest run tells that was tried.
+/// Computes the gauges of the newest run that was not skipped.
 fn of_last(run: &Kept<'_>) -> Vec<Sample> {
     let (whose, status) = (run.whose(), run.status);
     let outcome = status
@@ -315,7 +318,7 @@ mod tests {
         serde_json::from_value(value).unwrap()
     }
 
-    /// The page after these statuses of runs, the newest first, each with a name.
+    /// Encodes the gauges for these named run statuses, given newest first.
     fn page(runs: &[(&str, Value)]) -> String {
         let spec = spec();
         let read = |(name, value): &(&str, Value)| {

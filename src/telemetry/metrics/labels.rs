@@ -1,4 +1,4 @@
-//! Of which experiment something is told: the labels that the series of experiments share.
+//! Labels shared by all series of an experiment.
 
 use super::{Family, Sample};
 use crate::fault::{self, Surroundings};
@@ -6,24 +6,24 @@ use crate::object::ObjectRef;
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::{native, pin};
 
-/// What stands where nothing tells.
+/// Label value used when the real one cannot be determined.
 const UNKNOWN: &str = "unknown";
 
-/// An experiment, as its series name it.
+/// Label values that identify an experiment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Whose {
-    /// Its namespace.
+    /// Namespace of the experiment.
     pub namespace: String,
-    /// Its name.
+    /// Name of the experiment.
     pub experiment: String,
-    /// What it is aimed at, such as `PerconaXtraDBCluster percona/cluster1`.
+    /// Target, such as `PerconaXtraDBCluster percona/cluster1`.
     pub database: String,
-    /// What it does, as policies call it, such as `PodKill`; of several the first.
+    /// Action of the first fault, as named in policies, such as `PodKill`.
     pub fault: String,
 }
 
 impl Whose {
-    /// The experiment of this name, that says this.
+    /// Derives the labels from an experiment's namespace, name and spec.
     #[must_use]
     pub fn of((namespace, name): (&str, &str), spec: Option<&SanctionedExperimentSpec>) -> Self {
         let aimed = spec.and_then(SanctionedExperimentSpec::aimed_at);
@@ -36,7 +36,7 @@ impl Whose {
         }
     }
 
-    /// A number of this experiment, with the labels that are not the same for all of its series.
+    /// Builds a sample with these labels, followed by `extra_labels`.
     pub(super) fn number(&self, family: Family, more: &[&str], number: f64) -> Sample {
         let own = [
             &self.namespace,
@@ -53,7 +53,7 @@ impl Whose {
     }
 }
 
-/// A database or workload as it is called everywhere else.
+/// Formats a database or workload as `Kind namespace/name`, like the rest of firebreak.
 fn called(it: &SubjectSpec, namespace: &str) -> String {
     let kind = it.kind.split('.').next().unwrap_or_default();
     let place = it.namespace.as_deref().unwrap_or(namespace);
@@ -61,7 +61,7 @@ fn called(it: &SubjectSpec, namespace: &str) -> String {
     format!("{kind} {place}/{}{}", it.name, unit.unwrap_or_default())
 }
 
-/// What the first of its faults does.
+/// Returns the action of the experiment's first fault.
 fn action(spec: &SanctionedExperimentSpec) -> Option<&'static str> {
     let experiment = match (&spec.native, &spec.template) {
         (Some(native), _) => native::experiment(native, &ObjectRef::default(), &[]),

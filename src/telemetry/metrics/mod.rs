@@ -1,10 +1,10 @@
-//! What Prometheus is told. One process has one set of metrics, as it has one log.
+//! Prometheus metrics, in one registry per process.
 //!
-//! Whoever writes requests must not be able to fill a Prometheus: a family has at most [`MOST`] series, and
-//! what would be another is counted under `other`.
+//! Request authors must not be able to cause unbounded cardinality, so a family has at most
+//! [`MAX_SERIES`] series. Further label sets are counted under `other`.
 //!
-//! What is told of reviews is in `review`. Of sanctioned experiments it is functions of what was and what is:
-//! `runs` of the status of a run before and after, `standing` of all that there is now.
+//! `review` records admission metrics. The metrics of sanctioned experiments are pure functions:
+//! `runs` of a run's previous and new status, and `gauges` of all current objects.
 
 pub mod probes;
 pub mod runs;
@@ -34,43 +34,44 @@ use series::Series;
 use table::Kind;
 pub use table::{FAMILIES, Family};
 
-/// How many series a family has at most.
+/// Maximum number of series per family.
 pub const MOST: usize = 500;
 
-/// How long what is told of an experiment outlives it, so that its last numbers are read.
+/// Time for which the series of a deleted experiment are retained, so that their final values are
+/// scraped.
 const OUTLIVES: Duration = Duration::from_hours(1);
 
-/// The labels with which the series of an experiment begin.
+/// Leading labels of every per-experiment series.
 const NAMED: [&str; 2] = ["namespace", "experiment"];
 
 static METRICS: LazyLock<Metrics> = LazyLock::new(Metrics::default);
 
-/// The metrics of this process.
+/// Returns the metrics of this process.
 #[must_use]
 pub fn metrics() -> &'static Metrics {
     &METRICS
 }
 
-/// A number that is told of one series: added to a counter, set as a gauge, or sorted into a histogram.
+/// A value for one series: added to a counter, set on a gauge, or observed by a histogram.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Sample {
-    /// Of which family.
+    /// Metric family.
     pub family: Family,
-    /// Its labels, as many as the family has.
+    /// Label values, one for each label of the family.
     pub labels: Vec<String>,
-    /// The number; for a histogram `NaN` is none yet.
+    /// Value to record. For a histogram, `NaN` creates the series without an observation.
     pub number: f64,
 }
 
-/// A set of all families.
+/// Registry of all metric families.
 pub struct Metrics {
     registry: Registry,
-    /// In the order of [`FAMILIES`].
+    /// Indexed like [`FAMILIES`].
     series: Vec<Series>,
     exemplars: Exemplars,
-    /// Held while families are told anew, so that no page has half of them.
+    /// Held while families are replaced, so that a scrape never sees a partial update.
     whole: Mutex<()>,
-    /// Experiments that are no more, namespace and name, and since when.
+    /// Time at which each deleted experiment was first missing, by namespace and name.
     gone: Mutex<BTreeMap<(String, String), Instant>>,
 }
 
@@ -91,36 +92,36 @@ impl Default for Metrics {
 }
 
 impl Metrics {
-    /// Counts once.
+    /// Increments a counter.
     pub fn count(&self, family: Family, labels: &[&str]) {
         self.of(family, |series| series.tell(labels, 1.0));
     }
 
-    /// Sets a number.
+    /// Sets a gauge.
     pub fn set(&self, family: Family, labels: &[&str], number: f64) {
         self.of(family, |series| series.tell(labels, number));
     }
 
-    /// Takes down how long something took.
+    /// Records a duration in a histogram.
     pub fn observe(&self, family: Family, labels: &[&str], took: Duration) {
         self.of(family, |series| series.tell(labels, took.as_secs_f64()));
     }
 
-    /// Takes note of the trace in which something took so long, beside what was taken down.
+    /// Attaches a trace ID as an exemplar to the bucket that contains `elapsed`.
     pub fn exemplify(&self, (family, labels): (Family, &[&str]), took: Duration, trace: &str) {
         self.of(family, |series| {
             self.exemplars.note(series.row, labels, (took, trace));
         });
     }
 
-    /// Tells all of these numbers.
+    /// Records all `samples`.
     pub fn tell(&self, samples: &[Sample]) {
         for it in samples {
             self.of(it.family, |series| series.tell(&it.labels, it.number));
         }
     }
 
-    /// Tells families anew: of them there is nothing but these numbers from now on.
+    /// Atomically replaces all series of `families` with `samples`.
     pub fn replace(&self, families: &[Family], samples: &[Sample]) {
         let _whole = self.whole();
         for family in families {
@@ -129,12 +130,12 @@ impl Metrics {
         self.tell(samples);
     }
 
-    /// Forgets the series of a family whose labels do not stay.
+    /// Removes the series of a family for which `should_keep` returns false.
     pub fn retain(&self, family: Family, stays: impl FnMut(&[String]) -> bool) {
         self.of(family, |series| series.retain(stays));
     }
 
-    /// Forgets what only the leader tells. Another one tells it from now on.
+    /// Clears the leader-only gauges, which the new leader reports from now on.
     pub fn follow(&self) {
         let _whole = self.whole();
         let led = self
@@ -144,8 +145,9 @@ impl Metrics {
         led.for_each(Series::clear);
     }
 
-    /// Keeps what is told of these experiments, namespace and name. What is told of others is forgotten after a
-    /// while: names that come and go would else use up the room of those that stay.
+    /// Retains the series of the `existing` experiments, given by namespace and name. Other
+    /// experiments' series are removed after a delay, so that short-lived names do not exhaust the
+    /// series limit.
     pub fn keep(&self, there: &BTreeSet<(String, String)>) {
         let now = Instant::now();
         let mut gone = self.gone.lock().unwrap_or_else(PoisonError::into_inner);
@@ -164,7 +166,7 @@ impl Metrics {
         gone.retain(|_, since| now.duration_since(*since) < OUTLIVES);
     }
 
-    /// All of them, in the text format of Prometheus.
+    /// Encodes all metrics in the Prometheus text format.
     #[must_use]
     pub fn page(&self) -> String {
         let _whole = self.whole();
@@ -174,7 +176,7 @@ impl Metrics {
             .unwrap_or_else(|error| format!("# {error}\n"))
     }
 
-    /// All of them, in this format.
+    /// Encodes all metrics in `format`.
     #[must_use]
     pub fn page_as(&self, format: Format) -> String {
         match format {
@@ -218,7 +220,7 @@ mod tests {
                 "{}",
                 row.name
             );
-            // What the help says is quoted in neither format.
+            // Help text must not need escaping in either format.
             assert!(!row.help.contains(['"', '\\']), "{}", row.name);
             if let Kind::Histogram(buckets) = row.kind {
                 assert!(row.name.ends_with("_seconds"), "{}", row.name);

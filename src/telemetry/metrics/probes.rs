@@ -1,4 +1,4 @@
-//! What the probes of open runs say, and how often they were asked.
+//! Metrics of the probes of open runs: results, latency and request counts.
 
 use std::time::Duration;
 
@@ -6,38 +6,39 @@ use super::{Family, Metrics, Sample, Whose};
 use crate::run::observed::Answers;
 use crate::run::spec::status::ResultWord;
 
-/// What the probes of a run measured, from the beginning of its fault where they were asked before: those of `http`, `tcp` and `sql`, which ask as users do.
+/// Measurements of a run's `http`, `tcp` and `sql` probes, which act like real clients. Probes that
+/// started before the fault count from the start of the fault.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Traffic {
-    /// How often they were asked.
+    /// Number of requests.
     pub asked: u64,
-    /// How often that failed.
+    /// Number of failed requests.
     pub failed: u64,
-    /// The median of how long answers took, rounded up.
+    /// Median latency, rounded up.
     pub p50: Option<Duration>,
-    /// The 99th percentile of that.
+    /// 99th percentile of latency, rounded up.
     pub p99: Option<Duration>,
-    /// For how long the probe that was worst off got no good answer; none where nothing was asked.
+    /// Longest total failure time of any one probe. `None` if there were no requests.
     pub outage: Option<Duration>,
-    /// How long nothing could be written, at most; none where nothing writes.
+    /// Upper bound on the write downtime. `None` if there is no write probe.
     pub write_downtime: Option<Duration>,
-    /// How many rows were acknowledged and are not there.
+    /// Number of acknowledged rows that are missing.
     pub lost: u64,
-    /// How many bytes those held.
+    /// Size of the lost rows, in bytes.
     pub lost_bytes: u64,
-    /// How many are there twice.
+    /// Number of duplicated rows.
     pub doubled: u64,
-    /// How many were not acknowledged and are there.
+    /// Number of rows that exist but were never acknowledged.
     pub late: u64,
-    /// Whether rows may be gone that nobody here knows of: none could be looked at since the fault was over, or some were
-    /// written before this process asked.
+    /// Whether data loss may have gone undetected: the rows could not be read after the fault
+    /// ended, or some were written before this process took over the run.
     pub unseen: bool,
 }
 
-/// Families that hold something of a run while it is open, with its name behind the labels of its experiment.
+/// Families that exist only while a run is open. Their `run` label follows the experiment's labels.
 const OF_RUNS: [Family; 2] = [Family::ProbeSuccess, Family::ProbeLatency];
 
-/// What the probes of a run tell: what each says now, and what was asked of them since this was last told.
+/// Builds samples from the current result of each probe and the traffic since the previous report.
 #[must_use]
 pub fn probed((whose, run): (&Whose, &str), answers: &[Answers], news: &Traffic) -> Vec<Sample> {
     let says = answers.iter().map(|it| {
@@ -57,8 +58,7 @@ pub fn probed((whose, run): (&Whose, &str), answers: &[Answers], news: &Traffic)
 }
 
 impl Metrics {
-    /// Tells what the probes of a run tell. What others of its probes said, which are not asked any more, is
-    /// forgotten.
+    /// Records the probe metrics of a run, and removes the series of its probes that have stopped.
     pub fn tell_probes(&self, of: (&Whose, &str), answers: &[Answers], news: &Traffic) {
         self.retain(Family::ProbeSuccess, |labels| match labels {
             [namespace, _, _, _, run, probe]
@@ -71,7 +71,7 @@ impl Metrics {
         self.tell(&probed(of, answers, news));
     }
 
-    /// Keeps what is told of these runs, by namespace and name, and of no others.
+    /// Removes the probe series of all runs for which `is_open(namespace, name)` is false.
     pub fn keep_runs(&self, is_open: impl Fn(&str, &str) -> bool) {
         for family in OF_RUNS {
             self.retain(family, |labels| match labels {

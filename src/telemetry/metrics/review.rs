@@ -1,4 +1,4 @@
-//! What is counted of reviews.
+//! Metrics of admission reviews.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::judge::Verdict;
 use crate::policy::{Enforcement, Violation};
 use crate::request::{Operation, Request};
 
-/// Counts a verdict, and what it took.
+/// Records a verdict and its latency.
 pub fn verdict(request: &Request, verdict: &Verdict, took: Duration) {
     let metrics = metrics();
     metrics.observe(Family::Answers, &["validate"], took);
@@ -33,7 +33,7 @@ pub fn verdict(request: &Request, verdict: &Verdict, took: Duration) {
     }
 }
 
-/// How a violation counted.
+/// Returns the `enforcement` label of a violation.
 fn counted(violation: &Violation) -> &'static str {
     match (&violation.exempted_by, violation.enforcement) {
         (Some(_), _) => "Exempted",
@@ -43,7 +43,7 @@ fn counted(violation: &Violation) -> &'static str {
     }
 }
 
-/// Counts what became of the backups of a database that was written.
+/// Records the outcome and latency of applying backup defaults to a database.
 pub fn injection(request: &Request, injection: &Injection, took: Duration) {
     let metrics = metrics();
     metrics.observe(Family::Answers, &["mutate"], took);

@@ -1,5 +1,5 @@
-//! What a run adds to the metrics when its status becomes another: a function of both, and of nothing else. Whoever
-//! has stored a status tells it, so that each change is told once, whichever replica made it.
+//! Metrics of a run's status change, as a pure function of the previous and the new status. The
+//! replica that stored the status records them, so each change is counted once.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::run::spec::recovery::{RecoveryStatus, ResilienceMetrics};
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
 
-/// What a run measured, where it did.
+/// A family, and a function that reads its value from a run's measurements.
 type Measured = (Family, fn(&ResilienceMetrics) -> Option<f64>);
 
 const MEASURED: &[Measured] = &[
@@ -26,20 +26,20 @@ const MEASURED: &[Measured] = &[
     (Family::RoleChangeTime, |it| it.role_change_seconds),
 ];
 
-/// A run whose status becomes another.
+/// A status change of a run.
 #[derive(Debug, Clone, Copy)]
 pub struct Change<'a> {
-    /// Whose run it is.
+    /// Labels of the run's experiment.
     pub whose: &'a Whose,
-    /// When the run was made.
+    /// Creation time of the run.
     pub made: Timestamp,
-    /// What it was.
+    /// Previous status.
     pub before: &'a ExperimentRunStatus,
-    /// What it is.
+    /// New status.
     pub after: &'a ExperimentRunStatus,
 }
 
-/// All that is counted of a change.
+/// Returns all samples for a status change.
 #[must_use]
 pub fn counted(change: &Change<'_>) -> Vec<Sample> {
     let parts = [
@@ -48,7 +48,7 @@ pub fn counted(change: &Change<'_>) -> Vec<Sample> {
     parts.iter().flat_map(|part| part(change)).collect()
 }
 
-/// What became of the ticks of an experiment, namespace and name, when its status became another.
+/// Returns the tick counts for a status change of `experiment`, given by namespace and name.
 #[must_use]
 pub fn ticked(
     experiment: (&str, &str),
@@ -80,18 +80,18 @@ pub(super) fn plain(family: Family, labels: &[&str], number: f64) -> Sample {
 }
 
 impl Change<'_> {
-    /// How it ended, when that is news.
+    /// Returns the outcome, if this change set it.
     fn ended(&self) -> Option<OutcomeWord> {
         self.after.outcome.filter(|_| self.before.outcome.is_none())
     }
 
-    /// The phase that it left, if it did.
+    /// Returns the previous phase, if the phase changed.
     fn left(&self) -> Option<PhaseWord> {
         let left = self.before.phase;
         (self.after.phase != left).then_some(left)
     }
 
-    /// Why it ended, or is as it is.
+    /// Returns the reason in the new status, without its user-defined suffix.
     fn reason(&self) -> &str {
         word(self.after.reason.as_deref().unwrap_or_default())
     }
@@ -101,18 +101,19 @@ impl Change<'_> {
     }
 }
 
-/// A reason without the name that its user gave to what it is about.
+/// Strips the user-defined suffix from a reason: `Probe:writes` becomes `Probe`.
 pub(super) fn word(reason: &str) -> &str {
     reason.split(':').next().unwrap_or_default()
 }
 
-/// Seconds from one instant to another that is known; a clock that was set back has passed no time.
+/// Returns the seconds from `from` to `until`, if that is set. Returns zero if the clock went
+/// backwards.
 pub(super) fn seconds(from: Timestamp, until: Option<Moment>) -> Option<f64> {
     let passed = Duration::try_from(until?.0.duration_since(from));
     Some(passed.unwrap_or_default().as_secs_f64())
 }
 
-/// A number as Prometheus has them.
+/// Converts an integer to a Prometheus sample value.
 pub(super) fn float(number: u64) -> f64 {
     let half = |it: u64| f64::from(u32::try_from(it).unwrap_or(u32::MAX));
     half(number >> 32) * 4_294_967_296.0 + half(number & u64::from(u32::MAX))
@@ -128,7 +129,7 @@ fn phase(it: &Change<'_>) -> Vec<Sample> {
     told.into_iter().collect()
 }
 
-/// What was looked at before, once it is not looked at any more.
+/// Counts the final results of the pre-flight checks when the run leaves `Preflight`.
 fn checks(it: &Change<'_>) -> Vec<Sample> {
     if it.left() != Some(PhaseWord::Preflight) {
         return Vec::new();
@@ -151,7 +152,7 @@ fn backup(it: &Change<'_>) -> Vec<Sample> {
     vec![it.one(Family::Backups, &[outcome])]
 }
 
-/// What became of the fault that was to be injected.
+/// Counts the outcome of the injection when the run leaves `Injecting`.
 fn fault(it: &Change<'_>) -> Vec<Sample> {
     if it.left() != Some(PhaseWord::Injecting) {
         return Vec::new();
@@ -209,7 +210,7 @@ fn end(it: &Change<'_>) -> Vec<Sample> {
     told.into_iter().chain(took).collect()
 }
 
-/// How it recovered. What could not be watched well enough says nothing of how long it took.
+/// Counts the recovery outcome. A recovery that was not observed well enough yields no duration.
 fn recovery(it: &Change<'_>) -> Vec<Sample> {
     let (Some(outcome), Some(recovery)) = (it.ended(), &it.after.recovery) else {
         return Vec::new();
@@ -225,7 +226,7 @@ fn recovery(it: &Change<'_>) -> Vec<Sample> {
     [told].into_iter().chain(took).collect()
 }
 
-/// How long recovery took at most.
+/// Returns the upper bound of the recovery time, in seconds.
 pub(super) fn took(recovery: &RecoveryStatus) -> Option<f64> {
     recovery.seconds.map(|it| float(it.high))
 }

@@ -1,4 +1,4 @@
-//! The series of one family. There are at most so many, whoever chooses the labels.
+//! The series of one metric family, with a limit on cardinality.
 
 use std::collections::HashMap;
 use std::fmt::Debug;
@@ -13,15 +13,15 @@ use prometheus::{
 use super::MOST;
 use super::table::{Kind, Row};
 
-/// What stands in every label of what is one too many.
+/// Value of every label of the overflow series.
 const OTHER: &str = "other";
 
-/// The series of one family.
+/// All series of one family.
 pub(super) struct Series {
     pub(super) row: &'static Row,
-    /// The labels that have a series, and that series, by the hash of the labels.
+    /// Existing series and their label values, keyed by the hash of the values.
     known: Mutex<HashMap<u64, (Vec<String>, One)>>,
-    /// None where the table is wrong, which a test tells.
+    /// `None` if the family's definition is invalid, which a test checks.
     vector: Option<Vector>,
 }
 
@@ -31,7 +31,7 @@ enum Vector {
     Histogram(HistogramVec),
 }
 
-/// One of its series.
+/// A single series.
 enum One {
     Counter(Counter),
     Gauge(Gauge),
@@ -51,20 +51,21 @@ impl Series {
         }
     }
 
-    /// Whether the table is right about it.
+    /// Whether the family was registered successfully.
     #[cfg(test)]
     pub(super) fn is_registered(&self) -> bool {
         self.vector.is_some()
     }
 
-    /// Adds a number to a counter, sets a gauge to it, or sorts it into a histogram.
+    /// Adds `value` to a counter, sets a gauge to it, or observes it in a histogram.
     pub(super) fn tell<L: AsRef<str> + Debug>(&self, labels: &[L], number: f64) {
-        // Labels of another number than in the table would be a panic of the library.
+        // The `prometheus` crate panics on a wrong number of labels.
         let fits = labels.len() == self.row.labels.len();
         let Some(vector) = self.vector.as_ref().filter(|_| fits) else {
             return;
         };
-        // Held until it is told: what is forgotten meanwhile would be there again, and not be known.
+        // Hold the lock while recording. Otherwise a series removed concurrently would be recreated
+        // but not tracked.
         let mut known = self.known();
         let hash = hash(labels);
         if let Some((_, one)) = known.get(&hash) {
@@ -79,7 +80,7 @@ impl Series {
         }
     }
 
-    /// Forgets all of them.
+    /// Removes all series.
     pub(super) fn clear(&self) {
         let mut known = self.known();
         known.clear();
@@ -91,7 +92,7 @@ impl Series {
         }
     }
 
-    /// Forgets those whose labels do not stay.
+    /// Removes the series for which `should_keep` returns false.
     pub(super) fn retain(&self, mut stays: impl FnMut(&[String]) -> bool) {
         self.known().retain(|_, (labels, _)| {
             let stays = stays(labels);
@@ -136,7 +137,7 @@ impl Vector {
         }
     }
 
-    /// The series with these labels, which is made where there is none.
+    /// Returns the series with these labels, creating it if necessary.
     fn one<L: AsRef<str> + Debug>(&self, labels: &[L]) -> One {
         match self {
             Self::Counter(all) => One::Counter(all.with_label_values(labels)),
@@ -146,7 +147,7 @@ impl Vector {
     }
 
     fn remove(&self, labels: &[String]) {
-        // That there is none is what is wanted.
+        // The only error is that the series does not exist, which is the goal.
         let _ = match self {
             Self::Counter(all) => all.remove_label_values(labels),
             Self::Gauge(all) => all.remove_label_values(labels),
@@ -158,11 +159,11 @@ impl Vector {
 impl One {
     fn tell(&self, number: f64) {
         match self {
-            // A counter that went back would be taken for a restart.
+            // A decreasing counter would look like a restart.
             Self::Counter(one) if number >= 0.0 => one.inc_by(number),
             Self::Counter(_) => {}
             Self::Gauge(one) => one.set(number),
-            // It is none yet.
+            // NaN creates the series without an observation.
             Self::Histogram(_) if number.is_nan() => {}
             Self::Histogram(one) => one.observe(number),
         }

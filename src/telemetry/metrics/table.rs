@@ -1,69 +1,69 @@
-//! Every family of metrics, in one table: what is registered and what `docs/metrics.md` lists.
+//! Table of all metric families. It drives both registration and `docs/metrics.md`.
 
-/// What a family counts with.
+/// Type of a metric family.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Kind {
-    /// A number that only grows.
+    /// A monotonically increasing counter.
     Counter,
-    /// A number that is set.
+    /// A gauge.
     Gauge,
-    /// The same, told by the leader alone.
+    /// A gauge that only the leader reports.
     ByLeader,
-    /// Durations in seconds, sorted into these buckets.
+    /// A histogram of durations in seconds, with these buckets.
     Histogram(&'static [f64]),
 }
 
-/// A family of series.
+/// Definition of a metric family.
 #[derive(Debug, Clone, Copy)]
 pub struct Row {
-    /// Its name, with the unit.
+    /// Name, including the unit.
     pub name: &'static str,
-    /// What it counts with.
+    /// Metric type.
     pub kind: Kind,
-    /// Its labels.
+    /// Label names.
     pub labels: &'static [&'static str],
-    /// What it means.
+    /// Help text.
     pub help: &'static str,
 }
 
-/// Seconds of something that takes microseconds to milliseconds.
+/// Buckets for operations that take microseconds to milliseconds.
 const QUICK: &[f64] = &[
     0.000_01, 0.000_025, 0.000_05, 0.000_1, 0.000_25, 0.000_5, 0.001, 0.002_5, 0.005, 0.01, 0.025,
     0.05, 0.1, 0.25, 1.0,
 ];
 
-/// Seconds of waiting for requests to the API server, up to when a review is denied.
+/// Buckets for waits on API requests, up to the point where a review is denied.
 const WAITS: &[f64] = &[
     0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 3.0,
 ];
 
-/// Seconds of something that takes seconds to minutes.
+/// Buckets for durations of seconds to minutes.
 const SHORT: &[f64] = &[1.0, 2.0, 5.0, 10.0, 15.0, 30.0, 60.0, 120.0, 300.0, 600.0];
 
-/// Seconds of a run, or of a part of it.
+/// Buckets for a run or one of its phases.
 const LONG: &[f64] = &[
     5.0, 15.0, 30.0, 60.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0, 3600.0, 7200.0,
 ];
 
-/// Seconds until recovery, with the objectives that people have.
+/// Buckets for recovery times, aligned with common objectives.
 const RECOVERY: &[f64] = &[
     5.0, 15.0, 30.0, 60.0, 90.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0,
 ];
 
 macro_rules! families {
     ($($(#[$doc:meta])* $family:ident => $name:literal, $kind:expr, [$($label:literal),*], $help:literal;)+) => {
-        /// A family of metrics.
+        /// Identifies a metric family.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum Family {
             $($(#[$doc])* $family,)+
         }
 
         impl Family {
-            /// Each of them, in their order.
+            /// All families, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$family,)+];
         }
 
-        /// What each of them is, in the same order.
+        /// Definitions of all families, in the order of [`Family::ALL`].
         pub const FAMILIES: &[Row] = &[$(Row {
             name: $name,
             kind: $kind,
@@ -74,268 +74,268 @@ macro_rules! families {
 }
 
 families! {
-    /// The program.
+    /// Build information.
     Build => "firebreak_build_info", Kind::Gauge, ["version", "tzdata"],
-        "1, with the version of the program and of its database of time zones.";
-    /// Whether this replica leads.
+        "Always 1, labelled with the versions of firebreak and of its time zone database.";
+    /// Whether this replica is the leader.
     Leader => "firebreak_leader", Kind::Gauge, [],
-        "1 while this replica leads, else 0.";
-    /// Requests for a verdict.
+        "1 if this replica is the leader, 0 otherwise.";
+    /// Validating admission requests.
     Verdicts => "firebreak_admission_requests_total", Kind::Counter,
         ["kind", "operation", "decision", "dry_run"],
-        "Requests that were judged, or passed because they inject nothing, by the kind of their object.";
-    /// Violations of policies.
+        "Number of validating admission requests, by object kind, operation and decision. Pass means that the request injects no fault and was allowed without being judged.";
+    /// Policy violations.
     Violations => "firebreak_violations_total", Kind::Counter, ["policy", "reason", "enforcement"],
-        "Violations found in requests, dry runs left out; exempted ones count as Exempted.";
-    /// Time of an answer.
+        "Number of policy violations found in admission requests, excluding dry runs. Violations covered by an Exemption have the enforcement Exempted.";
+    /// Latency of admission requests.
     Answers => "firebreak_admission_duration_seconds", Kind::Histogram(QUICK), ["webhook"],
-        "From a body that was read to the answer, with what is reserved meanwhile.";
-    /// Time of a verdict.
+        "Time from reading the body of an admission request to the response, including ledger reservations.";
+    /// Time to compute a verdict.
     Decisions => "firebreak_decision_duration_seconds", Kind::Histogram(QUICK), [],
-        "What one verdict takes without anything that is reserved.";
-    /// Bodies that are no review.
+        "Time to compute one verdict, excluding ledger reservations.";
+    /// Malformed admission requests.
     Refused => "firebreak_admission_refused_total", Kind::Counter, ["webhook"],
-        "Bodies that cannot be read as a review. What was to be judged is denied.";
-    /// Requests without a verdict.
+        "Number of malformed requests whose body could not be parsed as an AdmissionReview. The validating webhook denies them, and the mutating webhook leaves the object unchanged. Policy denials are not counted here.";
+    /// Admission requests that failed without a verdict.
     Unanswered => "firebreak_admission_unanswered_total", Kind::Counter, ["reason"],
-        "Requests that got no verdict: Busy, Late, Failed, or of a caller whose certificate has another Name. Those that need no answer went ahead.";
-    /// Waiting for ledgers.
+        "Number of admission requests that got an HTTP error instead of a verdict, by reason: Busy (too many requests in flight), Late (timed out), Failed (the handler panicked) or Name (the client certificate has no accepted name). The API server admits such a request unchecked if the webhook's failurePolicy is Ignore.";
+    /// Time spent waiting for ledgers.
     Turns => "firebreak_reservation_wait_seconds", Kind::Histogram(WAITS), [],
-        "How long a request waited for its turn at the ledgers that it writes, behind others that this replica answers.";
-    /// Writes of ledgers that others came before.
+        "Time that an admission request waited to write its ledgers, queued behind other requests on this replica.";
+    /// Ledger write conflicts.
     Conflicts => "firebreak_reservation_conflicts_total", Kind::Counter, [],
-        "Writes of ledgers that were tried again because somebody else wrote first.";
-    /// Exemptions used.
+        "Number of ledger writes that were retried because of a conflicting write.";
+    /// Uses of Exemptions.
     Exempted => "firebreak_exemption_uses_total", Kind::Counter, ["exemption"],
-        "Requests that were admitted because of an exemption, by this replica.";
-    /// Reviews that are recorded.
+        "Number of requests that this replica admitted because of an Exemption.";
+    /// Recorded admission reviews.
     Recorded => "firebreak_recorded_reviews_total", Kind::Counter, ["outcome"],
-        "Reviews that were to be recorded, by what became of that: Written, Dropped because too many waited, or Failed.";
-    /// Age of what is known.
+        "Number of admission reviews submitted for recording, by outcome: Written, Dropped (the queue was full) or Failed.";
+    /// Staleness of the watch cache.
     Staleness => "firebreak_watch_staleness_seconds", Kind::Gauge, [],
-        "How long ago the watch that is furthest behind was last known to be right.";
-    /// How right our clock is.
+        "Time since the stalest watch was last known to be up to date.";
+    /// Clock skew relative to the API server.
     ClockSkew => "firebreak_clock_skew_seconds", Kind::Gauge, [],
-        "How far the clock of this replica is ahead of the API server's, when it last stored how far a run is.";
-    /// The end of the certificate.
+        "Offset of this replica's clock from the API server's, measured when it last wrote the status of a run. Positive if this replica is ahead.";
+    /// Expiry of the serving certificate.
     Certificate => "firebreak_webhook_certificate_expiry_timestamp_seconds", Kind::Gauge, [],
-        "When the certificate that is presented ends, in seconds since 1970; absent while there is none.";
-    /// Databases that were written.
+        "Unix time at which the serving certificate expires. Absent if no certificate is loaded.";
+    /// Outcomes of the mutating webhook.
     Injections => "firebreak_backup_injections_total", Kind::Counter, ["kind", "outcome"],
-        "Databases that were written, by what became of their backups.";
+        "Number of database creates and updates seen by the mutating webhook, by outcome: Injected if backup defaults were added, otherwise the reason why they were not.";
     /// Databases without backups.
     Unprotected => "firebreak_unprotected_databases", Kind::ByLeader, ["defaults"],
-        "Databases that BackupDefaults are for and that have no backups, or may have none.";
-    /// Databases with backups of ours.
+        "Number of databases selected by a BackupDefaults that have no backups, or might have none.";
+    /// Databases with injected backup defaults.
     Protected => "firebreak_injected_databases", Kind::ByLeader, ["defaults"],
-        "Databases that have their backups by BackupDefaults.";
-    /// What audits say.
+        "Number of databases whose backups were configured by a BackupDefaults.";
+    /// Results of the last audit.
     AuditResults => "firebreak_audit_results", Kind::ByLeader, ["policy", "result"],
-        "Results of the last audit: what each policy says of what stands in the cluster.";
-    /// The last audit.
+        "Number of results in the last audit of existing objects, by policy and result.";
+    /// Start time of the last audit.
     Audited => "firebreak_last_audit_timestamp_seconds", Kind::ByLeader, [],
-        "When the last audit began, in seconds since 1970; absent while there is none.";
-    /// What audits do not report.
+        "Unix time at which the last audit started. Absent before the first audit.";
+    /// Objects omitted from audit reports.
     AuditLeftOut => "firebreak_audit_reports_left_out", Kind::ByLeader, [],
-        "Objects without a report because there are too many; those of which worse is said have one.";
-    /// What the clock says.
+        "Number of objects that have no audit report because the limit on reports was reached. Objects with worse results are reported first.";
+    /// Current time of this replica.
     Clock => "firebreak_clock_timestamp_seconds", Kind::Gauge, [],
-        "What the clock of this replica said when it was asked, in seconds since 1970.";
-    /// Runs that are over.
+        "Unix time on this replica's clock at the time of the scrape.";
+    /// Finished runs.
     Runs => "firebreak_runs_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "Runs of sanctioned experiments, by how they ended.";
-    /// Why runs ended.
+        "Number of finished runs of a SanctionedExperiment, by outcome.";
+    /// Finished runs, by reason.
     Reasons => "firebreak_run_reasons_total", Kind::Counter, ["outcome", "reason"],
-        "Runs of all experiments, by how they ended and why.";
-    /// How long runs take.
+        "Number of finished runs across all experiments, by outcome and reason.";
+    /// Duration of runs.
     RunTime => "firebreak_run_duration_seconds", Kind::Histogram(LONG), ["fault", "outcome"],
-        "From when a run was made until it was known how it ended.";
-    /// How long phases take.
+        "Time from the creation of a run until its outcome was known.";
+    /// Duration of run phases.
     PhaseTime => "firebreak_run_phase_duration_seconds", Kind::Histogram(LONG), ["phase"],
-        "How long runs were in each phase.";
-    /// Recoveries that were awaited.
+        "Time that runs spent in each phase.";
+    /// Recovery outcomes.
     Recoveries => "firebreak_recoveries_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "Recoveries that were awaited: InTime, Late (or not at all), or Unseen.";
-    /// How long recovery takes.
+        "Number of recoveries after a fault, by outcome: InTime, Late (after the deadline, or never) or Unseen (not observed well enough to decide).";
+    /// Recovery time.
     RecoveryTime => "firebreak_recovery_seconds", Kind::Histogram(RECOVERY),
         ["namespace", "experiment", "database", "fault"],
-        "How long recovery took at most, where there was one.";
-    /// How long it takes until anybody notices.
+        "Upper bound on the recovery time, for runs whose target recovered.";
+    /// Time to detection.
     Detection => "firebreak_detection_seconds", Kind::Histogram(SHORT),
         ["namespace", "experiment", "database", "fault"],
-        "From when the fault was in effect until a probe failed.";
-    /// Time without writes.
+        "Time from the fault taking effect until the first probe failure.";
+    /// Total downtime.
     Downtime => "firebreak_downtime_seconds_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "For how long nothing could be written, or a probe got no good answer.";
-    /// Data that was lost.
+        "Total time during runs in which writes were unavailable or a probe was failing.";
+    /// Data loss.
     DataLoss => "firebreak_data_loss_bytes_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "Data that was acknowledged and is lost, where that is measured.";
-    /// Runs that found data to be wrong.
+        "Bytes of acknowledged writes that were lost, for runs that measure it.";
+    /// Runs that found inconsistent data.
     Inconsistencies => "firebreak_data_inconsistencies_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "Runs that found data to be lost, doubled or different.";
-    /// More than one writable member.
+        "Number of runs that found lost, duplicated or diverging data.";
+    /// Split-brain events.
     SplitBrains => "firebreak_split_brain_events_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "How often more than one member took writes, where that is measured.";
-    /// Primaries that became others.
+        "Number of times that more than one member accepted writes, for runs that measure it.";
+    /// Changes of the primary.
     RoleChanges => "firebreak_role_changes_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "Runs in which another member took over the writes, where it is told who takes them.";
-    /// How long that takes.
+        "Number of runs in which another member became the primary, for targets whose primary is known.";
+    /// Time until the primary changed.
     RoleChangeTime => "firebreak_role_change_seconds", Kind::Histogram(RECOVERY),
         ["namespace", "experiment", "database", "fault"],
-        "From when the fault was in effect until another member was seen to take the writes.";
-    /// What probes asked.
+        "Time from the fault taking effect until another member was observed as the primary.";
+    /// Probe requests.
     ProbeRequests => "firebreak_probe_requests_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "How often the probes of http, tcp and sql were asked, by whether the answer was Good or Failed.";
-    /// Faults that were injected, or not.
+        "Number of requests sent by http, tcp and sql probes, by outcome: Good or Failed.";
+    /// Fault injection outcomes.
     Faults => "firebreak_injections_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "Faults that were to be injected: Confirmed, Unconfirmed, Failed (by the word of the tool), or NotMade.";
-    /// Pods that were hit.
+        "Number of fault injections, by outcome: Confirmed (the fault took effect), Unconfirmed (reverted before that was confirmed), Failed (as reported by the chaos tool) or NotMade (the fault was never created).";
+    /// Pods affected by faults.
     Victims => "firebreak_pods_affected_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault"],
-        "Pods that were hit; where nothing but the word of the tool shows the fault, those that it was aimed at.";
-    /// Runs that were aborted.
+        "Number of pods affected by faults. If only the chaos tool's report confirms a fault, the targeted pods are counted.";
+    /// Aborted faults.
     Aborts => "firebreak_aborts_total", Kind::Counter, ["reason"],
-        "Faults that were ended before their time, by why.";
-    /// How long it takes to abort.
+        "Number of faults that were aborted before their planned end, by reason.";
+    /// Abort latency.
     AbortTime => "firebreak_abort_latency_seconds", Kind::Histogram(SHORT), [],
-        "From the decision to abort until nothing of the fault was left.";
-    /// Faults that were ended.
+        "Time from the decision to abort until the fault was fully reverted.";
+    /// Revert outcomes.
     Reverts => "firebreak_reverts_total", Kind::Counter, ["outcome"],
-        "Faults of which nothing is left (Reverted), and how often one did not end in time (Stuck).";
-    /// What was looked at before.
+        "Number of fault reverts, by outcome: Reverted (completed) or Stuck (did not complete in time).";
+    /// Results of pre-flight checks.
     Checks => "firebreak_preflight_checks_total", Kind::Counter, ["check", "result"],
-        "What was looked at before faults, as it was when the looking ended.";
-    /// Backups before faults.
+        "Number of pre-flight checks, by check and by its result at the end of the Preflight phase.";
+    /// Backups before fault injection.
     Backups => "firebreak_backups_total", Kind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "Backups before faults: Made, Fresh (the newest was new enough), or Failed.";
-    /// What became of ticks.
+        "Number of backups required before a fault, by outcome: Made (a new backup was taken), Fresh (the latest backup was recent enough) or Failed.";
+    /// Outcomes of schedule ticks.
     Ticks => "firebreak_schedule_ticks_total", Kind::Counter,
         ["namespace", "experiment", "outcome"],
-        "Ticks of schedules: Started, Missed while nobody was there, or the reason for which they started nothing.";
-    /// Where open runs are.
+        "Number of schedule ticks, by outcome: Started, Missed (no leader was running) or the reason why the tick started no run.";
+    /// Current phase of open runs.
     Phase => "firebreak_run_phase", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "phase"],
-        "1 for the phase in which an open run is, 0 for the others.";
-    /// When faults end.
+        "1 for the current phase of an open run, 0 for the other phases.";
+    /// End time of active faults.
     FaultEnd => "firebreak_run_fault_end_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run"],
-        "When the fault that is in effect ends, in seconds since 1970.";
-    /// When runs were last watched.
+        "Unix time at which the active fault of a run is due to end.";
+    /// Last complete observation of active faults.
     Watched => "firebreak_run_watched_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run"],
-        "When the watch over a fault that is in effect last saw all that it needs, in seconds since 1970.";
-    /// What probes say.
+        "Unix time of the last complete observation of a run whose fault is active.";
+    /// Current probe results.
     ProbeSuccess => "firebreak_probe_success", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "probe"],
-        "1 while what a probe of an open run says is good, else 0.";
-    /// How long probes wait.
+        "1 if a probe of an open run is passing, 0 otherwise.";
+    /// Probe latency quantiles.
     ProbeLatency => "firebreak_probe_latency_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "share"],
-        "Within which time that share of the answers to probes of an open run came, from its beginning.";
-    /// Members that are healthy.
+        "Response time of the probes of an open run, since the start of the run or, once injected, of its fault. The share label is the quantile: 0.5 or 0.99.";
+    /// Healthy members of the target.
     Healthy => "firebreak_healthy_members", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "Healthy members of what the experiment is aimed at.";
-    /// Members that must be healthy.
+        "Number of healthy members of the experiment's target.";
+    /// Minimum healthy members of the target.
     Minimum => "firebreak_minimum_members", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "How many of them must be healthy while it runs.";
-    /// Members that should be there.
+        "Number of members of the experiment's target that must stay healthy during a run.";
+    /// Desired members of the target.
     Desired => "firebreak_desired_members", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "How many of them there should be.";
-    /// How far replicas lag behind.
+        "Desired number of members of the experiment's target.";
+    /// Replication lag.
     Lag => "firebreak_replication_lag_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "How far a replica lags behind, where its operator tells.";
-    /// The newest backup.
+        "Replication lag of the experiment's target, if its operator reports it.";
+    /// Completion time of the newest backup.
     Backup => "firebreak_last_backup_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "When the newest backup was finished, in seconds since 1970; absent where none is known.";
-    /// Faults that do not end.
+        "Unix time at which the latest backup of the experiment's target completed. Absent if no backup is known.";
+    /// Runs with a stuck revert.
     Stuck => "firebreak_cleanup_stuck", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "Open runs whose fault does not end.";
-    /// The newest run that is over.
+        "1 if an open run of the experiment has a fault that could not be reverted in time, 0 otherwise.";
+    /// End time of the last run.
     LastRun => "firebreak_last_run_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault", "outcome", "reason"],
-        "When the newest run ended that was not skipped, in seconds since 1970.";
-    /// The newest recovery.
+        "Unix time at which the experiment's last non-skipped run ended.";
+    /// Recovery time of the last run.
     LastRecovery => "firebreak_last_recovery_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "How long recovery took at most in that run.";
-    /// By when it had to be over.
+        "Upper bound on the recovery time in the last non-skipped run.";
+    /// Recovery deadline of the last run.
     Deadline => "firebreak_recovery_deadline_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "How long it might take in that run.";
-    /// The newest score.
+        "Time allowed for recovery in the last non-skipped run.";
+    /// Resilience score of the last run.
     Score => "firebreak_resilience_score_ratio", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "The share of what was looked at that was good in that run.";
-    /// The newest time without writes.
+        "Fraction of the scored checks that passed in the last non-skipped run.";
+    /// Downtime in the last run.
     LastDowntime => "firebreak_last_downtime_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "For how long nothing could be written in that run, or a probe got no good answer.";
-    /// The newest share of good answers.
+        "Time in which writes were unavailable or a probe was failing, in the last non-skipped run.";
+    /// Probe success ratio of the last run.
     LastSuccess => "firebreak_last_probe_success_ratio", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "The share of requests of probes that were answered well in that run.";
-    /// The newest drop of throughput.
+        "Fraction of probe requests that succeeded in the last non-skipped run.";
+    /// Throughput drop in the last run.
     Drop => "firebreak_throughput_drop_ratio", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "By which share probes got fewer answers than before in that run, where that is measured.";
-    /// The newest lag.
+        "Fraction by which the rate of successful probe requests fell during the fault of the last non-skipped run, if measured.";
+    /// Peak replication lag in the last run.
     LagPeak => "firebreak_replication_lag_peak_seconds", Kind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "The longest lag of a replica in that run, where that is measured.";
-    /// When experiments were made.
+        "Peak replication lag in the last non-skipped run, if measured.";
+    /// Creation time of experiments.
     Created => "firebreak_schedule_created_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment"],
-        "When an experiment was made, in seconds since 1970.";
-    /// The next tick.
+        "Unix time at which the SanctionedExperiment was created.";
+    /// Time of the next tick.
     NextTick => "firebreak_schedule_next_tick_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment"],
-        "The next tick of its schedules, in seconds since 1970; absent while it is suspended or has none.";
-    /// The last tick.
+        "Unix time of the experiment's next tick. Absent if the experiment is suspended or has no next tick.";
+    /// Time of the last handled tick.
     LastTick => "firebreak_schedule_last_tick_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment"],
-        "The newest tick that was dealt with, whether it started a run or not, in seconds since 1970.";
-    /// The last run that passed.
+        "Unix time of the experiment's last handled tick, whether or not it started a run.";
+    /// End time of the last passed run.
     LastPass => "firebreak_schedule_last_success_timestamp_seconds", Kind::ByLeader,
         ["namespace", "experiment"],
-        "When the newest run ended that passed, in seconds since 1970; absent where none is kept.";
-    /// How often it ticks.
+        "Unix time at which the experiment's last passed run ended. Absent if no passed run is retained.";
+    /// Mean interval between ticks.
     Period => "firebreak_schedule_period_seconds", Kind::ByLeader, ["namespace", "experiment"],
-        "How far the next ticks of its schedules are apart on average.";
-    /// Schedules that start nothing.
+        "Mean interval between the experiment's upcoming ticks.";
+    /// Whether an experiment is suspended.
     Suspended => "firebreak_schedule_suspended", Kind::ByLeader, ["namespace", "experiment"],
-        "1 while it is suspended, else 0.";
-    /// Scenarios that are covered.
+        "1 if the experiment is suspended, 0 otherwise.";
+    /// Coverage of disaster-recovery scenarios.
     Coverage => "firebreak_scenario_coverage_ratio", Kind::ByLeader, ["namespace"],
-        "Of the disaster-recovery scenarios that experiments are for, the share that a run has passed which is kept.";
-    /// Emergency stops.
+        "Fraction of the disaster-recovery scenarios declared by the namespace's experiments that have a retained, passed run.";
+    /// Whether an emergency stop is engaged.
     Stopped => "firebreak_emergency_stop_engaged", Kind::ByLeader, [],
-        "1 while there is an EmergencyStop, or nobody can tell whether there is one, else 0.";
-    /// The oldest emergency stop.
+        "1 if an EmergencyStop exists or EmergencyStops cannot be read, 0 otherwise.";
+    /// Creation time of the oldest EmergencyStop.
     StoppedSince => "firebreak_emergency_stop_timestamp_seconds", Kind::ByLeader, [],
-        "When the oldest EmergencyStop was made, in seconds since 1970; absent while there is none.";
-    /// What is promised.
+        "Unix time at which the oldest EmergencyStop was created. Absent if there is none.";
+    /// Ledger reservations.
     Reservations => "firebreak_reservations", Kind::ByLeader, ["database", "state"],
-        "What experiments are promised of a database or workload, by where each promise is in its life.";
-    /// What was left behind.
+        "Number of reservations that experiments hold on a database or workload, by state.";
+    /// Leftover chaos objects.
     Orphans => "firebreak_orphans", Kind::ByLeader, ["kind"],
-        "Objects of runs that are over which could not be removed, and what others say is chaos and is older than an hour.";
-    /// Accounts that write like a chaos tool's controller and are not recognized as one.
+        "Number of leftover objects, by kind: objects of finished runs that could not be deleted, and objects not created by firebreak that are labelled as chaos and older than an hour.";
+    /// Users that write like a chaos tool's controller but are not recognized as one.
     UnrecognizedController => "firebreak_unrecognized_controller_timestamp_seconds", Kind::Gauge, ["account", "cause"],
-        "When an account last updated the status of a chaos object without being recognized as its controller, in seconds since 1970. The cause is RepeatedDenials or AuthorizationFailed.";
+        "Unix time at which a user last updated the status of a chaos object without being recognized as its controller. The cause is RepeatedDenials or AuthorizationFailed.";
 }

@@ -1,5 +1,5 @@
-//! The page in the format that a scraper asks for: the text format of Prometheus, or OpenMetrics, which is the same
-//! but for the names of counters, the bounds of buckets, and its end.
+//! Exposition formats: the Prometheus text format, and OpenMetrics, which differs only in counter
+//! names, bucket bounds and the EOF marker.
 
 use std::fmt::Write as _;
 
@@ -7,20 +7,20 @@ use prometheus::TEXT_FORMAT;
 
 use super::exemplars::Exemplars;
 
-/// A format of the page.
+/// Metrics exposition format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Format {
-    /// The text format of Prometheus.
+    /// Prometheus text format.
     Classic,
     /// OpenMetrics 1.0.
     Open,
 }
 
-/// What OpenMetrics is called in headers.
+/// Media type of OpenMetrics.
 const OPEN: &str = "application/openmetrics-text";
 
 impl Format {
-    /// The format for what a scraper accepts: OpenMetrics where it is named.
+    /// Chooses the format for an `Accept` header: OpenMetrics if it is listed.
     #[must_use]
     pub fn accepted(accept: &str) -> Self {
         let named = |range: &str| range.split(';').next().map(str::trim) == Some(OPEN);
@@ -31,7 +31,7 @@ impl Format {
         }
     }
 
-    /// What stands in the header of the answer.
+    /// Returns the `Content-Type` of the response.
     #[must_use]
     pub fn content_type(self) -> &'static str {
         match self {
@@ -41,11 +41,11 @@ impl Format {
     }
 }
 
-/// A page in the text format of Prometheus as OpenMetrics, with exemplars behind buckets.
+/// Converts the Prometheus text format to OpenMetrics and appends exemplars to buckets.
 pub(super) fn open(page: &str, exemplars: &Exemplars) -> String {
     let mut text = String::with_capacity(page.len() + page.len() / 16);
     for line in page.lines() {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = match (about(line), bucket(line)) {
             (Some((word, name, rest)), _) => {
                 let name = name.strip_suffix("_total").unwrap_or(name);
@@ -64,16 +64,18 @@ pub(super) fn open(page: &str, exemplars: &Exemplars) -> String {
     text
 }
 
-/// The parts of a line that is about a family: its name is that of its series without the ending of counters.
+/// Splits a `# HELP` or `# TYPE` line into keyword, family name and remainder. OpenMetrics omits
+/// `_total` from the family name of a counter.
 fn about(line: &str) -> Option<(&str, &str, &str)> {
     let (word, rest) = line.strip_prefix("# ")?.split_once(' ')?;
     let (name, rest) = rest.split_once(' ')?;
     Some((word, name, rest))
 }
 
-/// The parts of a line of a bucket: its series, its bound, which has to be written with a fraction, and what follows.
+/// Splits a bucket line into series, upper bound and remainder. OpenMetrics requires a decimal
+/// point in the bound.
 fn bucket(line: &str) -> Option<(&str, &str, &str)> {
-    // It is the last label: what stands before may be anything.
+    // `le` is the last label. Earlier label values may contain anything.
     let (series, rest) = line.rsplit_once("le=\"")?;
     let length = rest.find('"')?;
     let (bound, after) = rest.split_at_checked(length)?;

@@ -1,11 +1,11 @@
-//! What may be counted of experiments, told as nothing before anything is: of a series that is born with its first
-//! number Prometheus sees no increase, and most of what goes wrong goes wrong once.
+//! Initializes the counters of experiments to zero. Prometheus sees no increase in a series that
+//! first appears with a non-zero value, and most failures happen only once.
 
 use super::gauges::PHASES;
 use super::runs::{plain, tick};
 use super::{Family, Sample, Whose};
 
-/// Why runs are ended before their time, and count as aborted.
+/// Abort reasons that give a run the outcome `Aborted`.
 const ABORTED: &[&str] = &[
     "Blackout",
     "Blind",
@@ -28,10 +28,10 @@ const ABORTED: &[&str] = &[
     "UserAbort",
 ];
 
-/// Why else they are, and end as something else.
+/// Abort reasons that give a run a different outcome.
 const OTHERWISE: &[&str] = &["InjectionUnconfirmed", "SplitBrain", "StatusTampered"];
 
-/// How runs end, and why.
+/// Run outcomes and their possible reasons.
 const ENDS: &[(&str, &[&str])] = &[
     ("Passed", &["Recovered"]),
     (
@@ -88,7 +88,7 @@ const ENDS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// What is counted of each experiment, and by what.
+/// Per-experiment counters and the values of their `outcome` label.
 const OF_EACH: &[(Family, &[&str])] = &[
     (Family::Backups, &["Made", "Fresh", "Failed"]),
     (Family::Recoveries, &["InTime", "Late", "Unseen"]),
@@ -105,14 +105,14 @@ const OF_EACH: &[(Family, &[&str])] = &[
     (Family::Victims, &[]),
 ];
 
-/// How long each experiment takes for what.
+/// Per-experiment histograms.
 const TIMES: [Family; 3] = [
     Family::RecoveryTime,
     Family::Detection,
     Family::RoleChangeTime,
 ];
 
-/// All that may be counted of an experiment, as nothing yet.
+/// Returns empty samples for all counters and histograms of an experiment.
 #[must_use]
 pub fn of(whose: &Whose) -> Vec<Sample> {
     let each = OF_EACH.iter().flat_map(|(family, words)| match words {
@@ -135,7 +135,7 @@ pub fn of(whose: &Whose) -> Vec<Sample> {
     each.chain(ends).chain(times).chain(ticks).collect()
 }
 
-/// The same of what is counted of all experiments together.
+/// Returns empty samples for the counters and histograms that all experiments share.
 #[must_use]
 pub fn of_all() -> Vec<Sample> {
     let aborts = ABORTED.iter().chain(OTHERWISE);

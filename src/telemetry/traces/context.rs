@@ -1,20 +1,20 @@
-//! Which span something is, as the header `traceparent` of the W3C has it.
+//! Span identity, as in the W3C `traceparent` header.
 
 use std::fmt::Write as _;
 
-/// A span by its numbers.
+/// Trace ID, span ID and sampling flag of a span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Context {
-    /// The trace that it is in.
+    /// Trace ID.
     pub trace: u128,
-    /// The span.
+    /// Span ID.
     pub span: u64,
-    /// Whether whoever began the trace wants it to be kept.
+    /// Whether the caller that started the trace has sampled it.
     pub sampled: bool,
 }
 
 impl Context {
-    /// The span that a header names; none where it is not one.
+    /// Parses a `traceparent` header. Returns `None` if it is invalid.
     #[must_use]
     pub fn read(header: &str) -> Option<Self> {
         let mut parts = header.split('-');
@@ -26,7 +26,7 @@ impl Context {
         let version = part(2)?;
         let (trace, span) = (part(32)?, part(16)?);
         let flags = u8::from_str_radix(part(2)?, 16).ok()?;
-        // Versions to come may say more behind what is known.
+        // Future versions may append fields.
         let known = version != "ff" && (version != "00" || parts.next().is_none());
         let context = Self {
             trace: u128::from_str_radix(trace, 16).ok()?,
@@ -36,7 +36,7 @@ impl Context {
         (known && context.trace != 0 && context.span != 0).then_some(context)
     }
 
-    /// A new span below this one, or one that begins a trace.
+    /// Creates a child of `parent`, or the root of a new trace.
     #[must_use]
     pub fn below(parent: Option<Self>) -> Self {
         Self {
@@ -46,8 +46,8 @@ impl Context {
         }
     }
 
-    /// The span of a run as a whole. Its trace has the number of the run, so that whoever leads next goes on with it, and
-    /// people find it; none where the uid is no such number.
+    /// Returns the root span of a run. The trace ID is the run's UID, so the next leader continues
+    /// the same trace and users can find it. Returns `None` if `uid` is not a UUID.
     #[must_use]
     pub fn of_run(uid: &str) -> Option<Self> {
         let digits = uid.replace('-', "");
@@ -61,11 +61,11 @@ impl Context {
         })
     }
 
-    /// The number of the trace as it is written.
+    /// Returns the trace ID in hexadecimal.
     #[must_use]
     pub fn trace_id(&self) -> String {
         let mut text = String::new();
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{:032x}", self.trace);
         text
     }

@@ -1,7 +1,7 @@
-//! Spans of reviews and of runs, for a collector of OpenTelemetry. Nobody waits for it: what it does not take is lost, and
-//! nothing else is.
+//! Exports spans of admission reviews and runs to an OpenTelemetry collector. Export never blocks:
+//! spans that the collector does not accept are dropped, with no other effect.
 //!
-//! One process has one collector, as it has one log. Without one nothing of this is made.
+//! A process has one collector. Without one, no spans are built.
 
 mod context;
 mod otlp;
@@ -21,21 +21,21 @@ pub use spans::{injection, run, verdict};
 use crate::k8s::Task;
 use crate::tls::http_client::fetch;
 
-/// How many spans wait at most until they are sent.
+/// Capacity of the span queue.
 const MOST: usize = 2048;
-/// For how long spans are gathered that are sent together.
+/// Time for which spans are collected into one batch.
 const GATHERING: Duration = Duration::from_secs(1);
-/// How long the collector may take for them.
+/// Timeout for exporting one batch.
 const PATIENCE: Duration = Duration::from_secs(10);
 
 static TRACES: OnceLock<Traces> = OnceLock::new();
 
-/// Where spans are handed over.
+/// Sending side of the span queue.
 #[derive(Debug, Clone)]
 pub struct Traces(mpsc::Sender<Span>);
 
 impl Traces {
-    /// To the collector at this address, and what sends them there.
+    /// Creates an exporter for `endpoint`, and the task that sends its spans.
     #[must_use]
     pub fn to(endpoint: &str) -> (Self, Task) {
         let (sender, spans) = mpsc::channel(MOST);
@@ -43,14 +43,14 @@ impl Traces {
         (Self(sender), Box::pin(send(address, spans)))
     }
 
-    /// Hands a span over, where there is room for it.
+    /// Queues a span, or drops it if the queue is full.
     pub fn tell(&self, span: Span) {
-        // One that is lost is better than an answer that waits.
+        // Losing a span is better than delaying a response.
         let _ = self.0.try_send(span);
     }
 }
 
-/// Has the spans of this process sent to the collector at this address, by a task that goes on.
+/// Installs the process-wide exporter for `endpoint` and returns its long-running task.
 #[must_use]
 pub fn start(endpoint: &str) -> Task {
     let (traces, sending) = Traces::to(endpoint);
@@ -60,7 +60,7 @@ pub fn start(endpoint: &str) -> Task {
     }
 }
 
-/// Whether spans are sent at all.
+/// Whether tracing is enabled.
 #[must_use]
 pub fn are_sent() -> bool {
     TRACES.get().is_some()
@@ -81,11 +81,13 @@ async fn send(address: String, mut spans: mpsc::Receiver<Span>) {
             batch.push(span);
         }
         let sent = timeout(PATIENCE, post(&address, &batch)).await;
-        let sent = sent.unwrap_or_else(|_| Err("no answer in time".to_owned()));
-        // Once when it goes and once when it is back: it may be away for days.
+        let sent = sent.unwrap_or_else(|_| Err("export timed out".to_owned()));
+        // Log only state changes, because the collector may be down for days.
         match (&sent, is_away) {
-            (Err(error), false) => tracing::warn!(address, error, "the collector takes no spans"),
-            (Ok(()), true) => tracing::info!(address, "the collector takes spans again"),
+            (Err(error), false) => {
+                tracing::warn!(address, error, "failed to export spans to the collector")
+            }
+            (Ok(()), true) => tracing::info!(address, "resumed exporting spans to the collector"),
             (Err(_), true) | (Ok(()), false) => {}
         }
         is_away = sent.is_err();
@@ -99,7 +101,7 @@ async fn post(address: &str, spans: &[Span]) -> Result<(), String> {
     if answer.status.is_success() {
         Ok(())
     } else {
-        Err(format!("it answers {}", answer.status))
+        Err(format!("the collector returned {}", answer.status))
     }
 }
 
@@ -111,7 +113,7 @@ mod tests {
 
     #[test]
     fn a_collector_that_is_away_keeps_nobody_waiting() {
-        // Nothing is ever taken out.
+        // The export task never runs, so the queue is never drained.
         let (traces, _sending) = Traces::to("http://127.0.0.1:1");
         for _ in 0..3 * MOST {
             let context = Context::below(None);

@@ -1,11 +1,11 @@
-//! Spans as OTLP has them, in JSON.
+//! OTLP JSON encoding of spans.
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::Context;
 
-/// Something that took a while.
+/// A finished span.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Span {
     name: String,
@@ -18,7 +18,7 @@ pub struct Span {
 }
 
 impl Span {
-    /// A span with its number and the one that it is below, and from when to when it was.
+    /// Creates a span from its context, its parent, and its start and end times.
     #[must_use]
     pub fn new(
         name: impl Into<String>,
@@ -36,7 +36,7 @@ impl Span {
         }
     }
 
-    /// The same, with what else there is to say of it; what is empty says nothing.
+    /// Sets the attributes, omitting those with empty values.
     #[must_use]
     pub fn saying(mut self, said: Vec<(&'static str, String)>) -> Self {
         self.said = said;
@@ -44,7 +44,7 @@ impl Span {
         self
     }
 
-    /// The same, as the answer to somebody's request.
+    /// Marks the span as a server span, which handles a request.
     #[must_use]
     pub fn answering(mut self) -> Self {
         self.answers = true;
@@ -52,10 +52,10 @@ impl Span {
     }
 }
 
-/// What a collector is sent.
+/// Encodes the body of an export request.
 pub(super) fn batch(spans: &[Span]) -> Vec<u8> {
     let version = env!("CARGO_PKG_VERSION");
-    // Kubernetes has it say the name of the pod.
+    // Kubernetes sets this to the pod name.
     let host = std::env::var("HOSTNAME").unwrap_or_default();
     let about = [
         ("service.name", "firebreak"),
@@ -81,7 +81,7 @@ fn attribute(key: &str, text: &str) -> Value {
 }
 
 fn span(it: &Span) -> Value {
-    // Of those of the specification: 1 goes on within, 2 answers somebody.
+    // OTLP span kinds: 1 is internal, 2 is server.
     let kind = if it.answers { 2 } else { 1 };
     let said = it.said.iter().map(|(key, text)| attribute(key, text));
     let mut span = json!({

@@ -1,4 +1,5 @@
-//! What is told in spans: a review, under whoever asked for it, and each step of a run.
+//! Builds the spans of admission reviews, as children of the caller's span, and of the phases of a
+//! run.
 
 use std::time::Duration;
 
@@ -13,10 +14,10 @@ use crate::run::pin::RUN_UID;
 use crate::run::spec::status::{ExperimentRunStatus, PhaseWord};
 use crate::telemetry::metrics::{Family, metrics};
 
-/// A request for an answer: the span of whoever asked, its uid, and what it asks for.
+/// The caller's span, the UID of the review, and the request.
 pub(super) type Asked<'a> = (Option<Context>, &'a str, &'a Request);
 
-/// Tells a verdict.
+/// Exports the span of a verdict.
 pub fn verdict(asked: Asked<'_>, verdict: &Verdict, took: Duration) {
     let reasons = verdict.violations.iter().map(Violation::word);
     let said = || {
@@ -29,7 +30,7 @@ pub fn verdict(asked: Asked<'_>, verdict: &Verdict, took: Duration) {
     review("validate", asked, took, said);
 }
 
-/// Tells what became of the backups of a database.
+/// Exports the span of applying backup defaults to a database.
 pub fn injection(asked: Asked<'_>, injection: &Injection, took: Duration) {
     let left = injection.left.as_ref();
     let said = || {
@@ -51,7 +52,8 @@ fn review(
     if !are_sent() {
         return;
     }
-    // What a run injects is reviewed as a part of that run, where its API server tells of no other.
+    // If the API server sent no parent span, the review of a run's chaos object joins the trace of
+    // that run.
     let object = request.object.as_ref();
     let run = || Context::of_run(object?.label(RUN_UID)?);
     let parent = asker.or_else(run);
@@ -76,8 +78,8 @@ fn review(
     tell(span.saying(all).answering());
 }
 
-/// Tells the step of a run that has ended by this status, and with the last one the run as a whole: its uid and when it was
-/// made, and what it was and is.
+/// Exports the span of the phase that a status change ended. When the run closes, also exports its
+/// root span.
 pub fn run(
     (uid, made): (&str, Timestamp),
     said: &[(&'static str, &str)],
