@@ -14,6 +14,7 @@ pub mod view;
 pub mod watch;
 pub mod ledger_store;
 pub(crate) mod dynamic;
+pub(crate) mod events;
 pub(crate) mod stored_runs;
 mod unrelated_failures;
 pub(crate) mod run_target;
@@ -30,7 +31,7 @@ pub type Clock = Arc<dyn Fn() -> Timestamp + Send + Sync>;
 /// A background task of the server.
 pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Who we are to the guard, when we lie in this namespace.
+/// Returns the user name of firebreak's own ServiceAccount in `namespace`.
 #[must_use]
 pub fn account(namespace: &str) -> String {
     format!("system:serviceaccount:{namespace}:firebreak")

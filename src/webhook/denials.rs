@@ -1,51 +1,42 @@
-//! Who looks at a namespace sees what was denied in it: an Event beside the chaos object, which itself is not there.
+//! Reports denials as Events in the namespace of the denied object, which itself was never stored.
 //!
-//! One cause has one Event, however often it comes again: how often it did is written into it from time to time. No
-//! answer waits for that, and what could not be told is told later.
+//! Repeated denials with one cause share one Event, whose count is updated periodically. No
+//! response waits for an Event, and a failed write is retried.
 
 use std::collections::BTreeMap;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::time::Duration;
 
 use jiff::Timestamp;
-use k8s_openapi::api::core::v1::ObjectReference;
-use k8s_openapi::api::events::v1::{Event, EventSeries};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::MicroTime;
-use kube::api::{Api, ObjectMeta, Patch, PatchParams, PostParams};
-use kube::{Client, Error};
-use serde_json::json;
+use kube::Client;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout};
 
 use crate::judge::{Decision, Verdict};
 use crate::k8s::Task;
-use crate::object::{ObjectRef, api_version};
+use crate::k8s::events::{Event, Series, event_name};
+use crate::object::ObjectRef;
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{Enforcement, Violation};
 use crate::request::Request;
 
-/// How many denials may wait to be told.
-const WAITING: usize = 256;
-/// How many causes are known at a time. Others are in the log alone.
-const CAUSES: usize = 256;
-/// How often the Event of one cause is written at most.
-const AGAIN: Duration = Duration::from_secs(20);
-/// How often it is looked whether one is to be written.
-const EVERY: Duration = Duration::from_secs(5);
-/// After how long a cause that did not come again is forgotten. The API server keeps Events for an hour.
-const FORGOTTEN: Duration = Duration::from_mins(30);
-/// How long one write may take.
-const BUDGET: Duration = Duration::from_secs(5);
-/// The longest note, in bytes.
-const LONGEST: usize = 1_000;
-/// Where Events of what is in no namespace are kept.
-const DEFAULT: &str = "default";
+/// Maximum number of denials that wait to be reported.
+const QUEUE_CAPACITY: usize = 256;
+/// Maximum number of causes tracked at once. Further causes are only logged.
+const MAX_CAUSES: usize = 256;
+/// Minimum time between two writes of one Event.
+const MIN_WRITE_INTERVAL: Duration = Duration::from_secs(20);
+/// Interval of checks for pending writes.
+const FLUSH_INTERVAL: Duration = Duration::from_secs(5);
+/// Time after which a cause that has not recurred is dropped. The API server retains Events for an
+/// hour.
+const CAUSE_TTL: Duration = Duration::from_mins(30);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Where it is told what was denied.
+/// Queue of denials to report as Events.
 #[derive(Debug, Clone)]
-pub struct Denials(mpsc::Sender<Denied>);
+pub struct Denials(mpsc::Sender<Denial>);
 
-/// What was denied, and by which policies for which reasons.
+/// The denied object, with the policies and reasons that denied it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Cause {
     /// The `reason` and the `action` of the Event.
@@ -54,256 +45,197 @@ struct Cause {
     reasons: Vec<(String, String)>,
 }
 
-/// One denial.
 #[derive(Debug)]
-struct Denied {
+struct Denial {
     cause: Cause,
     note: String,
     at: Timestamp,
 }
 
-/// What is known of a cause.
-struct Known {
-    /// Its Event, where one was made.
-    event: Option<String>,
+/// The denials with one cause.
+struct Occurrences {
     note: String,
     first: Timestamp,
     last: Timestamp,
     count: u32,
-    /// How many the Event tells.
-    told: u32,
-    seen: Instant,
-    tried: Option<Instant>,
+    /// The count in the stored Event; zero if there is none.
+    written: u32,
+    last_received: Instant,
+    last_attempt: Option<Instant>,
 }
 
 impl Denials {
-    /// What tells denials, and the work to be done for it; `instance` is the name of this replica.
+    /// Returns the queue and the task that drains it. `instance` is the name of this replica.
     pub fn of(client: Client, instance: &str) -> (Self, impl Future<Output = ()> + Send + use<>) {
-        let (sender, denied) = mpsc::channel(WAITING);
-        let teller = Teller {
+        let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
+        let recorder = EventRecorder {
             client,
             instance: instance.to_owned(),
             causes: BTreeMap::new(),
         };
-        (Self(sender), teller.work(denied))
+        (Self(sender), recorder.run(receiver))
     }
 
-    /// The same for this process; the work is one of these tasks.
+    /// Returns the queue of this replica, and adds the task that drains it to `tasks`.
     pub fn start(client: Client, tasks: &mut Vec<Task>) -> Self {
         let instance = std::env::var("HOSTNAME").unwrap_or_else(|_| "firebreak".to_owned());
-        let (denials, work) = Self::of(client, &instance);
-        tasks.push(Box::pin(work));
+        let (denials, task) = Self::of(client, &instance);
+        tasks.push(Box::pin(task));
         denials
     }
 
-    /// Has people told of a denial. Of dry runs nobody is.
+    /// Queues an Event if the verdict is a denial and the request is not a dry run.
     pub fn tell(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
         if verdict.decision != Decision::Deny || request.dry_run {
             return;
         }
-        let counting: Vec<&Violation> = verdict.counting(Enforcement::Deny).collect();
+        let enforced: Vec<&Violation> = verdict.counting(Enforcement::Deny).collect();
         let reason = |it: &&Violation| (it.policy.clone(), it.word().to_owned());
-        let mut reasons: Vec<(String, String)> = counting.iter().map(reason).collect();
+        let mut reasons: Vec<(String, String)> = enforced.iter().map(reason).collect();
         reasons.sort();
         reasons.dedup();
-        let said = counting.iter().map(|it| it.message.as_str());
-        let said: Vec<&str> = said.collect();
-        let denied = Denied {
+        let messages: Vec<&str> = enforced.iter().map(|it| it.message.as_str()).collect();
+        self.send(Denial {
             cause: Cause {
                 kind: ["ChaosDenied", "Denied"],
-                object: about(request),
+                object: regarding(request),
                 reasons,
             },
-            note: format!("denied for {}: {}", request.user.name, said.join("; ")),
+            note: format!("denied for {}: {}", request.user.name, messages.join("; ")),
             at,
-        };
-        self.send(denied);
+        });
     }
 
-    /// Emits the Event about an account that writes like a controller and is not recognized as one.
-    pub(crate) fn unrecognized_controller(&self, request: &Request, note: String, at: Timestamp) {
+    /// Queues the Event about a user that writes like a controller and is not recognized as one.
+    pub(super) fn unrecognized_controller(&self, request: &Request, note: String, at: Timestamp) {
         let cause = Cause {
             kind: ["ControllerNotRecognized", "Authorize"],
-            object: about(request),
+            object: regarding(request),
             reasons: Vec::new(),
         };
-        self.send(Denied { cause, note, at });
+        self.send(Denial { cause, note, at });
     }
 
-    fn send(&self, denied: Denied) {
-        if self.0.try_send(denied).is_err() {
-            tracing::debug!("a denial is not told as an Event: too many wait for that");
+    fn send(&self, denial: Denial) {
+        if self.0.try_send(denial).is_err() {
+            tracing::debug!("dropped denial Event: the queue is full");
         }
     }
 }
 
-/// What people look for: the pod where its eviction was denied; where the API server would have given the name, how it
-/// would have begun.
-fn about(request: &Request) -> ObjectRef {
-    let mut about = request.target.clone();
-    if about.kind == "Eviction" {
-        about = ObjectRef {
+/// Returns the object that a user would look for: the Pod for an Eviction, and the `generateName`
+/// prefix for an object that has no name yet.
+fn regarding(request: &Request) -> ObjectRef {
+    let mut target = request.target.clone();
+    if target.kind == "Eviction" {
+        target = ObjectRef {
             group: String::new(),
             version: "v1".to_owned(),
             kind: "Pod".to_owned(),
-            ..about
+            ..target
         };
     }
-    if about.name.is_empty() {
+    if target.name.is_empty() {
         let object = request.object.as_ref();
-        let begins = object.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
-        begins.unwrap_or_default().clone_into(&mut about.name);
+        let prefix = object.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
+        prefix.unwrap_or_default().clone_into(&mut target.name);
     }
-    about
+    target
 }
 
-/// Whoever makes Events.
-struct Teller {
+/// Aggregates denials by cause, and writes their Events.
+struct EventRecorder {
     client: Client,
     instance: String,
-    causes: BTreeMap<Cause, Known>,
+    causes: BTreeMap<Cause, Occurrences>,
 }
 
-impl Teller {
-    /// Tells what is told to it until nobody is left.
-    async fn work(mut self, mut denied: mpsc::Receiver<Denied>) {
+impl EventRecorder {
+    /// Runs until all senders are dropped.
+    async fn run(mut self, mut queue: mpsc::Receiver<Denial>) {
         loop {
-            let next = timeout(EVERY, denied.recv()).await;
-            let ended = matches!(next, Ok(None));
+            let next = timeout(FLUSH_INTERVAL, queue.recv()).await;
+            let closed = matches!(next, Ok(None));
             let first = next.ok().flatten();
-            let more = std::iter::from_fn(|| denied.try_recv().ok());
-            for next in first.into_iter().chain(more) {
-                self.add(next);
+            let more = std::iter::from_fn(|| queue.try_recv().ok());
+            for denial in first.into_iter().chain(more) {
+                self.add(denial);
             }
-            self.write().await;
-            if ended {
+            self.flush().await;
+            if closed {
                 return;
             }
         }
     }
 
-    fn add(&mut self, Denied { cause, note, at }: Denied) {
-        self.causes.retain(|_, it| it.seen.elapsed() < FORGOTTEN);
-        if self.causes.len() >= CAUSES && !self.causes.contains_key(&cause) {
+    fn add(&mut self, Denial { cause, note, at }: Denial) {
+        self.causes
+            .retain(|_, it| it.last_received.elapsed() < CAUSE_TTL);
+        if self.causes.len() >= MAX_CAUSES && !self.causes.contains_key(&cause) {
             return;
         }
-        let known = self.causes.entry(cause).or_insert_with(|| Known {
-            event: None,
+        let entry = self.causes.entry(cause).or_insert_with(|| Occurrences {
             note: String::new(),
             first: at,
             last: at,
             count: 0,
-            told: 0,
-            seen: Instant::now(),
-            tried: None,
+            written: 0,
+            last_received: Instant::now(),
+            last_attempt: None,
         });
-        known.note = note;
-        known.last = known.last.max(at);
-        known.count = known.count.saturating_add(1);
-        known.seen = Instant::now();
+        entry.note = note;
+        entry.last = entry.last.max(at);
+        entry.count = entry.count.saturating_add(1);
+        entry.last_received = Instant::now();
     }
 
-    /// Writes what is not told yet, of each cause no more often than it may be.
-    async fn write(&mut self) {
-        for (cause, known) in &mut self.causes {
-            let rests = known.tried.is_some_and(|at| at.elapsed() < AGAIN);
-            if known.told == known.count || rests {
+    /// Writes every Event that is out of date and not rate-limited.
+    async fn flush(&mut self) {
+        for (cause, entry) in &mut self.causes {
+            let is_recent = |at: Instant| at.elapsed() < MIN_WRITE_INTERVAL;
+            if entry.written == entry.count || entry.last_attempt.is_some_and(is_recent) {
                 continue;
             }
-            known.tried = Some(Instant::now());
-            let writing = told(&self.client, &self.instance, (cause, &*known));
-            let written = timeout(BUDGET, writing).await;
-            match written.unwrap_or_else(|_| Err("no answer".to_owned())) {
-                Ok(event) => {
-                    known.told = if event.is_some() { known.count } else { 0 };
-                    known.event = event;
-                }
-                Err(why) => {
-                    tracing::debug!(object = %cause.object, why, "an Event was not written");
-                }
+            entry.last_attempt = Some(Instant::now());
+            let event = event(&self.instance, cause, entry);
+            let write = async {
+                let exists = match entry.written {
+                    0 => event.create(self.client.clone()).await.map(|()| true),
+                    _ => event.update(self.client.clone()).await,
+                };
+                exists.map_err(|error| error.to_string())
+            };
+            let result = timeout(WRITE_TIMEOUT, write).await;
+            match result.unwrap_or_else(|_| Err("timed out".to_owned())) {
+                Ok(exists) => entry.written = if exists { entry.count } else { 0 },
+                Err(why) => tracing::debug!(object = %cause.object, why, "failed to write Event"),
             }
         }
     }
 }
 
-/// Makes the Event of a cause, or writes how often it came again. Its name; none where it is gone.
-async fn told(
-    client: &Client,
-    instance: &str,
-    (cause, known): (&Cause, &Known),
-) -> Result<Option<String>, String> {
-    let namespace = place(&cause.object);
-    let events: Api<Event> = Api::namespaced(client.clone(), namespace);
-    let Some(name) = &known.event else {
-        let event = event(instance, cause, known);
-        let name = event.metadata.name.clone();
-        return match events.create(&PostParams::default(), &event).await {
-            // An answer that was lost had it made.
-            Err(Error::Api(status)) if status.code == 409 => Ok(name),
-            Ok(_) => Ok(name),
-            Err(error) => Err(error.to_string()),
-        };
-    };
-    let patch = Patch::Merge(json!({"series": series(known)}));
-    match events.patch(name, &PatchParams::default(), &patch).await {
-        Ok(_) => Ok(Some(name.clone())),
-        Err(Error::Api(status)) if status.code == 404 => Ok(None),
-        Err(error) => Err(error.to_string()),
-    }
-}
-
-fn event(instance: &str, cause: &Cause, known: &Known) -> Event {
-    let Cause {
-        kind: [reason, action],
-        object,
-        reasons,
-    } = cause;
-    let mut hasher = DefaultHasher::new();
-    (instance, cause, known.first.as_nanosecond()).hash(&mut hasher);
-    let policy = reasons.first().map(|(policy, _)| ObjectReference {
-        api_version: Some(api_version(GROUP, VERSION)),
-        kind: Some("BlastRadiusPolicy".to_owned()),
-        name: Some(policy.clone()),
-        ..ObjectReference::default()
+fn event(instance: &str, cause: &Cause, occurrences: &Occurrences) -> Event {
+    let [reason, action] = cause.kind;
+    let policy = cause.reasons.first().map(|(policy, _)| ObjectRef {
+        group: GROUP.to_owned(),
+        version: VERSION.to_owned(),
+        kind: "BlastRadiusPolicy".to_owned(),
+        namespace: String::new(),
+        name: policy.clone(),
     });
-    let end = known.note.floor_char_boundary(LONGEST);
     Event {
-        metadata: ObjectMeta {
-            name: Some(format!("firebreak-{:016x}", hasher.finish())),
-            namespace: Some(place(object).to_owned()),
-            ..ObjectMeta::default()
-        },
-        regarding: Some(ObjectReference {
-            api_version: Some(object.api_version()),
-            kind: Some(object.kind.clone()),
-            namespace: Some(object.namespace.clone()),
-            name: Some(object.name.clone()),
-            ..ObjectReference::default()
+        name: event_name((instance, cause, occurrences.first.as_nanosecond())),
+        regarding: cause.object.clone(),
+        uid: None,
+        reason: reason.to_owned(),
+        message: occurrences.note.clone(),
+        time: occurrences.first,
+        series: Some(Series {
+            action,
+            related: policy,
+            instance: instance.to_owned(),
+            count: occurrences.count,
+            last: occurrences.last,
         }),
-        related: policy,
-        type_: Some("Warning".to_owned()),
-        reason: Some((*reason).to_owned()),
-        action: Some((*action).to_owned()),
-        note: known.note.get(..end).map(str::to_owned),
-        event_time: Some(MicroTime(known.first)),
-        reporting_controller: Some("firebreak.dev/guard".to_owned()),
-        reporting_instance: Some(instance.to_owned()),
-        series: (known.count > 1).then(|| series(known)),
-        ..Event::default()
-    }
-}
-
-fn series(known: &Known) -> EventSeries {
-    EventSeries {
-        count: i32::try_from(known.count).unwrap_or(i32::MAX),
-        last_observed_time: MicroTime(known.last),
-    }
-}
-
-/// Where the Event about an object is kept.
-fn place(object: &ObjectRef) -> &str {
-    match object.namespace.as_str() {
-        "" => DEFAULT,
-        namespace => namespace,
     }
 }
