@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A throwaway authority, and a certificate of it for the webhook: for trying, not for keeping. It is
-# written to the directory that is named, and nowhere else; no key belongs into a repository.
+# Creates a short-lived self-signed CA and a serving certificate for the webhook, for testing only.
+# Writes only to DIRECTORY. Do not commit the keys.
 #
 #   certs/throwaway.sh DIRECTORY [SERVICE [NAMESPACE [DAYS]]]
 set -euo pipefail
@@ -27,6 +27,6 @@ openssl x509 -req -in tls.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days "$d
 ) 2>/dev/null
 rm -f tls.csr ca.srl
 
-echo "$directory: ca.crt, tls.crt and tls.key, good for $days days; then"
+echo "Wrote ca.crt, tls.crt and tls.key to $directory, valid for $days days. Next:"
 echo "  kubectl --namespace $namespace create secret tls firebreak-tls --cert=$directory/tls.crt --key=$directory/tls.key"
-echo "  and the authority, base64, as caBundle of each webhook: base64 -w0 $directory/ca.crt"
+echo "  and set the caBundle of each webhook to the output of: base64 -w0 $directory/ca.crt"

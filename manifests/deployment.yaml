@@ -26,7 +26,7 @@ spec:
       serviceAccountName: firebreak
       automountServiceAccountToken: true
       priorityClassName: system-cluster-critical
-      # Another is made half a minute after a node is lost, and not after five minutes: both may have been there.
+      # Replace a pod 30 seconds after its node is lost, not the default five minutes: both replicas may be on that node.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -36,7 +36,7 @@ spec:
           operator: Exists
           effect: NoExecute
           tolerationSeconds: 30
-      # Longer than the drain of the configuration, delay and timeout together.
+      # Must exceed drain.delay plus drain.timeout in the ConfigMap.
       terminationGracePeriodSeconds: 40
       securityContext:
         runAsNonRoot: true
@@ -54,7 +54,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: firebreak
-      # Counted by themselves: those that an upgrade replaces are still there while the new ones find their nodes.
+      # Spread each revision separately: during a rollout, the old pods still exist while the new ones are scheduled.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

@@ -1,4 +1,4 @@
-# What install.yaml holds, in the same order. The webhooks come last: they ask for what comes before.
+# The contents of install.yaml, in order. The webhook configurations come last because they depend on the rest.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,5 @@
-# Restricted, so that nothing here can hide what disturbs a node: see docs/install.md.
+# The webhook skips most workloads in this namespace, so Pod Security `restricted` keeps out pods that could
+# disrupt a node. See docs/install.md.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,5 @@
-# The API server and the kubelet have addresses that no selector knows, so that ports say it: who may
-# come in at all, and where we go: to names and to the API server.
+# No selector can match the API server or the kubelet, so these rules filter by port only.
+# Ingress: the webhook and ops ports. Egress: DNS and the API server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -27,7 +27,7 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
-        # OpenShift resolves names here: its rules see the port of the pod, and not that of the Service.
+        # OpenShift's DNS pods listen on 5353, and NetworkPolicies match the pod's port, not the Service's.
         - port: 5353
           protocol: UDP
         - port: 5353

@@ -1,5 +1,5 @@
-# Bounds nothing. Some clusters, such as those of GKE, take pods of a critical priority only where a quota
-# speaks of them.
+# Sets no limits. Some clusters, such as GKE, admit pods of a critical PriorityClass only in namespaces
+# that have a ResourceQuota for that class.
 apiVersion: v1
 kind: ResourceQuota
 metadata:

@@ -6,5 +6,5 @@ metadata:
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
-# The pods say for themselves that they need a token.
+# The Deployment opts in to the token in its pod spec.
 automountServiceAccountToken: false

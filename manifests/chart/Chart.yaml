@@ -1,6 +1,6 @@
 apiVersion: v2
 name: firebreak
-description: Judges chaos experiments by the worst they can do to the databases of a cluster
+description: Admission webhook that limits the worst-case impact of chaos experiments on a cluster's databases
 type: application
 version: 0.1.0
 appVersion: 0.1.0

@@ -1,10 +1,10 @@
-# Every value here is what manifests/install.yaml has; values.schema.json says what else is accepted.
+# The defaults match manifests/install.yaml. values.schema.json defines the accepted values.
 
 image:
   repository: firebreak
-  # The version of the program where it is empty.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Instead of a tag, sha256:...
+  # Image digest (sha256:...). Overrides the tag.
   digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
@@ -17,19 +17,19 @@ resources:
   limits:
     memory: 512Mi
 priorityClassName: system-cluster-critical
-# Longer than config.drain, delay and timeout together.
+# Must exceed config.drain.delay plus config.drain.timeout.
 terminationGracePeriodSeconds: 40
 nodeSelector: {}
-# Beside those by which another pod is made soon after a node is lost.
+# Added to the built-in tolerations, which get a pod replaced soon after its node is lost.
 tolerations: []
-# Instead of the anti-affinity of the replicas.
+# Replaces the default pod anti-affinity.
 affinity: {}
 podAnnotations: {}
 podLabels: {}
-# Where the API server cannot reach the network of pods.
+# Enable if the API server cannot reach the pod network.
 hostNetwork: false
 
-# Keys of the program's own configuration, beside and over those that the chart sets.
+# firebreak's configuration file. Merged over the settings that the chart generates.
 config:
   drain:
     delay: 5s
@@ -39,42 +39,43 @@ config:
     format: Json
 
 certificates:
-  # SelfSigned: the program makes its own. CertManager: cert-manager does. Files: the Secret is yours,
-  # and so is caBundle.
+  # SelfSigned: firebreak issues its own certificate. CertManager: cert-manager issues it.
+  # Files: you provide the Secret and caBundle.
   mode: SelfSigned
   secret: firebreak-tls
-  # PEM of the authority, for Files.
+  # PEM-encoded CA certificate, for mode Files.
   caBundle: ""
-  # CertManager: an issuer of yours instead of an authority of its own, such as {kind: ClusterIssuer, name: internal}.
+  # For mode CertManager: an existing issuer to use instead of a dedicated CA, such as {kind: ClusterIssuer, name: internal}.
   issuerRef: {}
 
 webhooks:
-  # What happens to chaos objects and policies while nobody answers. Everything else goes on.
+  # Applies to chaos objects and policies while firebreak is unavailable. Other requests are always admitted.
   failurePolicy: Fail
-  # Of those; updates and workloads wait for less.
+  # Timeout for chaos objects and policies. Updates and workloads have shorter, fixed timeouts.
   timeoutSeconds: 5
-  # From Kubernetes 1.30 on. Without them every request is sent, which costs traffic and nothing else.
+  # Requires Kubernetes 1.30 or later. If false, the API server sends requests unfiltered, which only adds traffic.
   matchConditions: true
-  # Also judge deletions and evictions of pods; see docs/install.md.
+  # Also validate deletions and evictions of pods; see docs/install.md.
   guardDeletions: false
-  # More namespaces in which undeclared workloads are left alone, beside kube-system and our own.
+  # Namespaces in which workloads are not validated unless labelled as chaos, in addition to kube-system,
+  # kube-node-lease and the release namespace.
   spareNamespaces: []
-  # Beside the one by which AKS leaves them as they are.
+  # Extra annotations for the webhook configurations. The one that stops AKS from modifying them is always set.
   annotations: {}
 
 backups:
-  # Give databases that are applied without backups those of BackupDefaults; see docs/backups-webhook.md.
+  # Add backups from BackupDefaults to databases that are applied without any; see docs/backups-webhook.md.
   enabled: true
-  # What happens to a database while nobody answers: Ignore lets it be created without backups, Fail refuses it.
+  # While firebreak is unavailable, Ignore admits a database without backups, and Fail rejects it.
   failurePolicy: Ignore
-  # How long an answer is waited for; what is asked on the way may take two seconds.
+  # Timeout of the mutating webhook. Its API lookups can take up to two seconds.
   timeoutSeconds: 5
-  # The secrets of storages that may be looked at, by name, in every namespace: those that BackupDefaults name.
+  # Names of the backup storage Secrets that firebreak may get, in any namespace. List those that your BackupDefaults use.
   secrets:
     - percona-backup-minio-credentials
 
 accounts:
-  # Controllers are recognized by their RBAC permissions. These accounts are trusted without that check.
+  # Controllers are recognized by their RBAC permissions. These ServiceAccounts are trusted without that check.
   # Controllers of chaos tools, such as system:serviceaccount:tools:runner.
   tools: []
   # ServiceAccount names of database operators, in any namespace.
@@ -87,17 +88,17 @@ service:
 serviceAccount:
   annotations: {}
 rbac:
-  # Rules added to what is watched, for kinds of your own.
+  # Extra RBAC rules that let firebreak watch your own kinds.
   watch: []
 
 podDisruptionBudget:
   enabled: true
 networkPolicy:
   enabled: true
-  # The ports at which the API server listens.
+  # Ports that the API server listens on.
   apiServerPorts: [443, 6443, 8443, 16443]
 
 crds:
   install: true
-  # Leave the definitions, and with them every policy and exemption, when the release goes.
+  # Keep the CRDs, and so all policies and exemptions, when the release is uninstalled.
   keep: false

@@ -1,9 +1,9 @@
-# An example for the configuration of Alertmanager: while an experiment is at work on a database, alerts of other
-# things in its namespace are kept back. Those of firebreak itself are not, and no namespace beside it is muted.
+# Example Alertmanager configuration. While an experiment runs on a database, other alerts in the database's
+# namespace are inhibited. firebreak's own alerts and other namespaces are not affected.
 route:
   receiver: on-call
   routes:
-    # FirebreakFaultActive is there to keep others back, and is told nobody.
+    # FirebreakFaultActive only inhibits other alerts, and sends no notification.
     - matchers:
         - severity = "none"
       receiver: nobody
@@ -12,7 +12,7 @@ inhibit_rules:
       - alertname = "FirebreakFaultActive"
     target_matchers:
       - alertname !~ "Firebreak.+"
-      # Narrow it to what your experiments are meant to cause, such as alertname =~ "Percona.+|Postgres.+".
+      # Narrow this to the alerts that your experiments are expected to cause, such as alertname =~ "Percona.+|Postgres.+".
       - severity =~ "warning|critical"
     equal:
       - namespace

@@ -1,4 +1,4 @@
-# For the Prometheus operator. Pods and not the Service, so that a replica that is not ready is seen too.
+# For the Prometheus Operator. Selects pods, not the Service, so that unready replicas are scraped too.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -14,5 +14,5 @@ spec:
   podMetricsEndpoints:
     - port: ops
       interval: 15s
-      # The label namespace is that of an experiment, and not ours.
+      # Keeps the experiment's `namespace` label, which firebreak's own namespace would overwrite.
       honorLabels: true

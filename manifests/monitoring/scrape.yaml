@@ -1,8 +1,8 @@
-# The same as podmonitor.yaml for a Prometheus without the operator: one of its scrape_configs.
+# Scrape configuration equivalent to podmonitor.yaml, for Prometheus without the Operator.
 scrape_configs:
   - job_name: firebreak
     scrape_interval: 15s
-    # The label namespace is that of an experiment, and not ours.
+    # Keeps the experiment's `namespace` label, which firebreak's own namespace would overwrite.
     honor_labels: true
     kubernetes_sd_configs:
       - role: pod

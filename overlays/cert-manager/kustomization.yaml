@@ -1,4 +1,4 @@
-# The certificate comes from cert-manager, which puts its authority into the webhooks too.
+# cert-manager issues the serving certificate and injects its CA into the webhook configurations.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

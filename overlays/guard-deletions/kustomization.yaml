@@ -1,5 +1,5 @@
-# Deletions and evictions of pods are judged too. Read docs/install.md first: whoever deletes by name
-# may hit the successor of a pod while an answer is waited for.
+# Also validates deletions and evictions of pods. Read docs/install.md first: if a pod is replaced while the
+# API server waits for the webhook, a deletion by name hits the replacement.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

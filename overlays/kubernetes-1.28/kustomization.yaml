@@ -1,4 +1,4 @@
-# For API servers that do not know match conditions: before 1.30, unless they are switched on.
+# For API servers without webhook matchConditions: versions before 1.30, unless the feature is enabled.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

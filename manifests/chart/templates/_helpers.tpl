@@ -12,7 +12,7 @@ app.kubernetes.io/part-of: firebreak
 {{- end -}}
 {{- end }}
 
-{{/* The configuration of the program: what the chart knows, under what is given. */}}
+{{/* firebreak's configuration file: the chart's settings, overridden by .Values.config. */}}
 {{- define "firebreak.config" -}}
 {{- $certificates := dict -}}
 {{- if eq .Values.certificates.mode "SelfSigned" -}}
@@ -28,7 +28,7 @@ app.kubernetes.io/part-of: firebreak
 {{- toYaml (mergeOverwrite $config (deepCopy .Values.config)) -}}
 {{- end }}
 
-{{/* A generated configuration of webhooks, with what the values say otherwise. */}}
+{{/* A generated webhook configuration, with the overrides from the values applied. */}}
 {{- define "firebreak.webhooks" -}}
 {{- $root := .root -}}
 {{- $values := $root.Values -}}
@@ -38,7 +38,7 @@ app.kubernetes.io/part-of: firebreak
 {{- $_ := set $annotations "cert-manager.io/inject-ca-from" (printf "%s/firebreak" $root.Release.Namespace) -}}
 {{- end -}}
 {{- $_ := set $configuration.metadata "annotations" $annotations -}}
-{{/* They go with the namespace, whoever deletes it; it is not there yet when a first installation makes it. */}}
+{{/* Garbage-collect the configuration with the namespace. The lookup finds nothing if this install creates the namespace. */}}
 {{- $namespace := lookup "v1" "Namespace" "" $root.Release.Namespace -}}
 {{- if $namespace -}}
 {{- $_ := set $configuration.metadata "ownerReferences" (list (dict "apiVersion" "v1" "kind" "Namespace" "name" $root.Release.Namespace "uid" $namespace.metadata.uid)) -}}

@@ -15,7 +15,7 @@ spec:
     type: RollingUpdate
     rollingUpdate:
       {{- if .Values.hostNetwork }}
-      # A node has each port once: the new pod waits for the place of an old one.
+      # Host ports are exclusive, so an old pod must stop before a new one can use its node.
       maxSurge: 0
       maxUnavailable: 1
       {{- else }}
@@ -31,7 +31,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        # The program reads its configuration when it starts.
+        # Restarts the pods when the configuration changes, because firebreak reads it only at startup.
         checksum/config: {{ include "firebreak.config" . | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
@@ -87,7 +87,7 @@ spec:
                   matchLabels:
                     app.kubernetes.io/name: firebreak
         {{- end }}
-      # Counted by themselves: those that an upgrade replaces are still there while the new ones find their nodes.
+      # Spread each revision separately: during a rollout, the old pods still exist while the new ones are scheduled.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

@@ -8,7 +8,7 @@ metadata:
     {{- include "firebreak.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
-  # A pod that does not answer keeps no node from being drained.
+  # An unready pod must not block a node drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -25,7 +25,7 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
-        # OpenShift resolves names here: its rules see the port of the pod, and not that of the Service.
+        # OpenShift's DNS pods listen on 5353, and NetworkPolicies match the pod's port, not the Service's.
         - port: 5353
           protocol: UDP
         - port: 5353

@@ -3,7 +3,7 @@
 {{- $backups := and .Values.backups.enabled .Values.backups.secrets }}
 {{- range splitList "---\n" (.Files.Get "files/rbac.yaml") }}
 {{- $object := fromYaml . }}
-{{/* A right without names is one to all: without names there is no role. */}}
+{{/* Empty resourceNames would grant access to all Secrets, so omit firebreak-backups if none are listed. */}}
 {{- if and $object (or $backups (ne $object.metadata.name "firebreak-backups")) }}
 {{- if hasKey $object.metadata "namespace" }}
 {{- $_ := set $object.metadata "namespace" $root.Release.Namespace }}

@@ -1,32 +1,33 @@
-# What is on the dashboard. manifests/monitoring/dashboard.json is generated from it: UPDATE=1 cargo test monitoring
-# OF stands for the choices of whoever looks, THESE for those that schedules have. A panel is 12 wide unless it says
-# otherwise, of 24. From `limit` on a number is red, below `least` too. `quiet` ones may have no data: they ask others than firebreak.
-- row: Now
+# Source of the dashboard. manifests/monitoring/dashboard.json is generated from it: UPDATE=1 cargo test monitoring
+# OF expands to the namespace, database and experiment filters; THESE omits database, which schedule metrics lack.
+# `width` is in columns out of 24, and defaults to 12. A value is red at or above `limit`, or below `least`.
+# `quiet` panels may have no data, because they query metrics that firebreak does not export.
+- row: Current state
   panels:
     - title: Open runs
       view: table
       queries:
         - expr: max by (namespace, experiment, database, fault, run, phase) (firebreak_run_phase{OF}) == 1
-    - title: Phases
+    - title: Run phases
       view: states
       queries:
         - expr: max by (run, phase) (firebreak_run_phase{OF}) == 1
           legend: "{{run}} {{phase}}"
     - title: Emergency stop
-      about: 1 while there is one, or nobody can tell.
+      about: 1 while an EmergencyStop exists, or firebreak cannot determine whether one does.
       view: number
       width: 4
       limit: 1
       queries:
         - expr: max(firebreak_emergency_stop_engaged)
-    - title: Healthy members, and how many must be
+    - title: Healthy and required members
       width: 8
       queries:
         - expr: max by (database) (firebreak_healthy_members{OF})
           legend: "{{database}}"
         - expr: max by (database) (firebreak_minimum_members{OF})
-          legend: "{{database}} needs"
-    - title: Promised to experiments
+          legend: "{{database}} required"
+    - title: Reservations
       width: 6
       queries:
         - expr: max by (database, state) (firebreak_reservations{database=~"$database"})
@@ -37,15 +38,15 @@
       width: 6
       queries:
         - expr: 1000 * max by (namespace, experiment) (firebreak_schedule_next_tick_timestamp_seconds{THESE})
-- row: Health while a fault is in effect
+- row: Health during faults
   panels:
-    - title: Probes
-      about: 1 while what a probe says is good.
+    - title: Probe status
+      about: 1 while the probe passes.
       queries:
         - expr: min by (experiment, probe) (firebreak_probe_success{OF})
           legend: "{{experiment}} {{probe}}"
-    - title: Failed requests of probes
-      about: A quarter of them is a breach, unless the probe says otherwise.
+    - title: Probe error rate
+      about: 25% is a breach, unless the probe sets another threshold.
       unit: percentunit
       limit: 0.25
       queries:
@@ -53,7 +54,7 @@
             sum by (experiment) (rate(firebreak_probe_requests_total{OF, outcome="Failed"}[$__rate_interval]))
               / sum by (experiment) (rate(firebreak_probe_requests_total{OF}[$__rate_interval]))
           legend: "{{experiment}}"
-    - title: How long probes wait
+    - title: Probe latency
       unit: s
       width: 8
       queries:
@@ -65,32 +66,32 @@
       queries:
         - expr: max by (database) (firebreak_replication_lag_seconds{OF})
           legend: "{{database}}"
-    - title: Requests of probes that were answered well
-      about: Against the same before the fault, this is the drop of throughput.
+    - title: Successful probe requests
+      about: Compare with the rate before the fault to see the drop in throughput.
       unit: reqps
       width: 8
       queries:
         - expr: sum by (experiment) (rate(firebreak_probe_requests_total{OF, outcome="Good"}[$__rate_interval]))
           legend: "{{experiment}}"
-- row: Recovery Time Objectives
+- row: Recovery time objectives
   panels:
-    - title: How long recovery takes, over 90 days
+    - title: Recovery time (90 days)
       unit: s
       queries:
         - expr: histogram_quantile(0.5, sum by (le) (increase(firebreak_recovery_seconds_bucket{OF}[90d])))
-          legend: half
+          legend: p50
         - expr: histogram_quantile(0.95, sum by (le) (increase(firebreak_recovery_seconds_bucket{OF}[90d])))
-          legend: 95 of 100
+          legend: p95
         - expr: histogram_quantile(0.99, sum by (le) (increase(firebreak_recovery_seconds_bucket{OF}[90d])))
-          legend: 99 of 100
-    - title: The last recovery, and how long it might take
+          legend: p99
+    - title: Last recovery time and deadline
       unit: s
       queries:
         - expr: max by (experiment) (firebreak_last_recovery_seconds{OF})
           legend: "{{experiment}}"
         - expr: max by (experiment) (firebreak_recovery_deadline_seconds{OF})
-          legend: "{{experiment}} might take"
-    - title: Within two minutes
+          legend: "{{experiment}} deadline"
+    - title: Recovered within 2 minutes
       view: number
       least: 0.95
       unit: percentunit
@@ -99,7 +100,7 @@
         - expr: |-
             sum(increase(firebreak_recovery_seconds_bucket{OF, le=~"120(\\.0)?"}[90d]))
               / sum(increase(firebreak_recoveries_total{OF, outcome!="Unseen"}[90d]))
-    - title: Within five minutes
+    - title: Recovered within 5 minutes
       view: number
       least: 0.99
       unit: percentunit
@@ -108,7 +109,7 @@
         - expr: |-
             sum(increase(firebreak_recovery_seconds_bucket{OF, le=~"300(\\.0)?"}[90d]))
               / sum(increase(firebreak_recoveries_total{OF, outcome!="Unseen"}[90d]))
-    - title: Until a fault was noticed, over 90 days
+    - title: Mean time to detect (90 days)
       view: number
       unit: s
       width: 5
@@ -116,8 +117,8 @@
         - expr: |-
             sum(increase(firebreak_detection_seconds_sum{OF}[90d]))
               / sum(increase(firebreak_detection_seconds_count{OF}[90d]))
-    - title: Until another member took the writes, over 90 days
-      about: Where it is told who takes them, and another one did.
+    - title: Mean failover time (90 days)
+      about: Covers runs in which the primary was known and changed.
       view: number
       unit: s
       width: 5
@@ -125,7 +126,7 @@
         - expr: |-
             sum(increase(firebreak_role_change_seconds_sum{OF}[90d]))
               / sum(increase(firebreak_role_change_seconds_count{OF}[90d]))
-    - title: Until an abort was done, over 90 days
+    - title: Mean time to abort (90 days)
       view: number
       unit: s
       width: 4
@@ -133,15 +134,15 @@
         - expr: |-
             sum(increase(firebreak_abort_latency_seconds_sum[90d]))
               / sum(increase(firebreak_abort_latency_seconds_count[90d]))
-- row: Data Consistency
+- row: Data consistency
   panels:
-    - title: Runs that found data to be wrong
+    - title: Runs with inconsistent data
       view: number
       width: 5
       limit: 1
       queries:
         - expr: sum(increase(firebreak_data_inconsistencies_total{OF}[$__range]))
-    - title: More than one writable member
+    - title: Split-brain events
       view: number
       width: 5
       limit: 1
@@ -154,13 +155,13 @@
       limit: 1
       queries:
         - expr: sum(increase(firebreak_data_loss_bytes_total{OF}[$__range]))
-    - title: Time without writes
+    - title: Downtime
       view: number
       unit: s
       width: 5
       queries:
         - expr: sum(increase(firebreak_downtime_seconds_total{OF}[$__range]))
-    - title: Age of the newest backup
+    - title: Age of the latest backup
       view: number
       unit: s
       width: 5
@@ -170,27 +171,27 @@
           legend: "{{database}}"
 - row: Outcomes and trends
   panels:
-    - title: Runs a week
+    - title: Runs per week
       view: bars
       queries:
         - expr: sum by (outcome) (increase(firebreak_runs_total{OF}[1w]))
           legend: "{{outcome}}"
-    - title: Recoveries in time
-      about: 95 of 100 is what many ask for.
+    - title: Recoveries within the deadline
+      about: 95% is a common target.
       unit: percentunit
       least: 0.95
       queries:
         - expr: |-
             sum(increase(firebreak_recoveries_total{OF, outcome="InTime"}[30d]))
               / sum(increase(firebreak_recoveries_total{OF, outcome!="Unseen"}[30d]))
-          legend: in time
-    - title: Why runs were aborted
+          legend: within deadline
+    - title: Aborts by reason
       view: bars
       width: 8
       queries:
         - expr: sum by (reason) (increase(firebreak_aborts_total[1w])) > 0
           legend: "{{reason}}"
-    - title: What became of ticks
+    - title: Ticks by outcome
       view: bars
       width: 8
       queries:
@@ -202,9 +203,9 @@
       queries:
         - expr: max by (experiment) (firebreak_resilience_score_ratio{OF})
           legend: "{{experiment}}"
-- row: Guard
+- row: Validating webhook
   panels:
-    - title: Verdicts a minute
+    - title: Verdicts per minute
       width: 8
       queries:
         - expr: 60 * sum by (decision) (rate(firebreak_admission_requests_total[$__rate_interval]))
@@ -215,65 +216,65 @@
       queries:
         - expr: sum by (policy, reason) (increase(firebreak_violations_total{enforcement="Deny"}[1h]))
           legend: "{{policy}} {{reason}}"
-    - title: How long the API server waits
+    - title: Admission latency
       unit: s
       width: 8
       queries:
         - expr: |-
             histogram_quantile(0.99, sum by (le, webhook) (rate(firebreak_admission_duration_seconds_bucket[$__rate_interval])))
-          legend: "99 of 100, {{webhook}}"
+          legend: "p99 {{webhook}}"
         - expr: |-
             histogram_quantile(0.99, sum by (le) (rate(firebreak_reservation_wait_seconds_bucket[$__rate_interval])))
-          legend: "99 of 100, of that for a turn at a ledger"
-    - title: Replicas, and how many lead
+          legend: "p99 waiting for a ledger"
+    - title: Replicas and leaders
       width: 6
       queries:
         - expr: count(firebreak_build_info)
           legend: replicas
         - expr: sum(firebreak_leader)
-          legend: lead
-    - title: Age of what the guard knows
+          legend: leaders
+    - title: Watch cache staleness
       unit: s
       width: 6
       queries:
         - expr: max(firebreak_watch_staleness_seconds)
           legend: oldest
-    - title: Reservations that were tried again
+    - title: Reservation conflicts
       width: 6
       queries:
         - expr: sum(rate(firebreak_reservation_conflicts_total[$__rate_interval]))
-          legend: a second
-    - title: Requests without an answer
-      about: Told by the API server; what it refused, and what it let through.
+          legend: per second
+    - title: Failed webhook calls
+      about: Reported by the API server. It either rejected the request or failed open.
       width: 6
       quiet: true
       queries:
         - expr: |-
             sum by (name) (increase(apiserver_admission_webhook_rejection_count{error_type="calling_webhook_error", name=~".+\\.firebreak\\.dev"}[5m]))
-          legend: "{{name}} refused"
+          legend: "{{name}} rejected"
         - expr: sum by (name) (increase(apiserver_admission_webhook_fail_open_count{name=~".+\\.firebreak\\.dev"}[5m]))
-          legend: "{{name}} let through"
+          legend: "{{name}} failed open"
 - row: Coverage
   panels:
-    - title: How each experiment ended last
+    - title: Last outcome per experiment
       about: |-
-        When the last run ended that was not skipped. How much of a list of disaster-recovery scenarios is exercised at all
-        is told by `firebreak dr coverage`.
+        End time of the last run that was not skipped. For the coverage of a full list of disaster recovery scenarios,
+        run `firebreak dr coverage`.
       view: table
       unit: dateTimeFromNow
       width: 12
       queries:
         - expr: |-
             1000 * max by (namespace, experiment, database, fault, outcome, reason) (firebreak_last_run_timestamp_seconds{OF})
-    - title: Scenarios that a run has passed
-      about: Of those that experiments are for, by the annotation that `firebreak dr import` writes.
+    - title: Scenarios with a passing run
+      about: Fraction of the scenarios that have an experiment, according to the annotation that `firebreak dr import` writes.
       view: number
       unit: percentunit
       width: 6
       queries:
         - expr: max by (namespace) (firebreak_scenario_coverage_ratio{namespace=~"$namespace"})
           legend: "{{namespace}}"
-    - title: Since an experiment last passed
+    - title: Time since the last passing run
       view: number
       unit: s
       width: 6

@@ -1,9 +1,9 @@
-# What the alerts do, for promtool: each is seen to fire and to be silent. A minute is between two numbers of a series.
+# promtool tests: each alert has a firing and a non-firing case. Samples are one minute apart.
 rule_files:
-  - ../../manifests/monitoring/rules.yaml
+  - ../../../manifests/monitoring/rules.yaml
 evaluation_interval: 1m
 tests:
-  - name: a run that failed is told for a quarter of an hour
+  - name: RunFailed fires for 15 minutes after a failed run
     interval: 1m
     input_series:
       - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Failed", reason="RecoveryDeadlineExceeded"}'
@@ -21,7 +21,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'shop/kill failed: RecoveryDeadlineExceeded'
-              description: 'The last run of kill on Cluster shop/pg ended with RecoveryDeadlineExceeded. Where it injected a fault, ticks start nothing until its spec is changed, unless it says otherwise.'
+              description: 'The last run of kill on Cluster shop/pg ended with RecoveryDeadlineExceeded. If it injected a fault, scheduled runs stop by default until the experiment''s spec changes.'
               runbook_url: 'docs/runbook/FirebreakRunFailed.md'
       - eval_time: 26m
         alertname: FirebreakRunFailed
@@ -29,7 +29,7 @@ tests:
       - eval_time: 20m
         alertname: FirebreakRunAborted
         exp_alerts: []
-  - name: a fault has a minute and a half beyond its end
+  - name: RunOverrun fires 90 seconds after the fault's end time
     interval: 1m
     input_series:
       - series: 'firebreak_run_fault_end_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", run="kill-1"}'
@@ -49,10 +49,10 @@ tests:
               run: 'kill-1'
               severity: 'critical'
             exp_annotations:
-              summary: 'PodKill on Cluster shop/pg goes on past its end'
-              description: 'The fault of shop/kill-1 should have ended 2m 0s ago, and nobody has ended it.'
+              summary: 'PodKill on Cluster shop/pg is active past its end time'
+              description: 'The fault of run shop/kill-1 should have ended 2m 0s ago and is still active.'
               runbook_url: 'docs/runbook/FirebreakRunOverrun.md'
-  - name: one inconclusive run is bad luck and three are none
+  - name: RunInconclusive fires at three inconclusive runs
     interval: 1m
     input_series:
       - series: 'firebreak_runs_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Inconclusive"}'
@@ -70,10 +70,10 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'warning'
             exp_annotations:
-              summary: 'shop/kill tells nothing'
-              description: '3 runs of kill were inconclusive within a week: what happened could not be seen well enough.'
+              summary: 'shop/kill is repeatedly inconclusive'
+              description: '3 runs of kill were inconclusive within a week: the fault or the recovery could not be observed.'
               runbook_url: 'docs/runbook/FirebreakRunInconclusive.md'
-  - name: an abort is told with its reason
+  - name: RunAborted reports the reason
     interval: 1m
     input_series:
       - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Aborted", reason="ProbeBreach"}'
@@ -91,12 +91,12 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'shop/kill was aborted: ProbeBreach'
-              description: 'PodKill on Cluster shop/pg was ended before its time, because of ProbeBreach.'
+              description: 'PodKill on Cluster shop/pg was ended early because of ProbeBreach.'
               runbook_url: 'docs/runbook/FirebreakRunAborted.md'
       - eval_time: 20m
         alertname: FirebreakRunFailed
         exp_alerts: []
-  - name: what people have ended themselves is no news
+  - name: RunAborted ignores aborts by users
     interval: 1m
     input_series:
       - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Aborted", reason="UserAbort"}'
@@ -105,7 +105,7 @@ tests:
       - eval_time: 20m
         alertname: FirebreakRunAborted
         exp_alerts: []
-  - name: too few members are a breach while something runs
+  - name: SafetyBreach fires on too few healthy members during a run
     interval: 1m
     input_series:
       - series: 'firebreak_healthy_members{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -127,10 +127,10 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'Cluster shop/pg has too few healthy members while it is tried'
-              description: '1 members of Cluster shop/pg are healthy while kill runs, and more must be.'
+              summary: 'Cluster shop/pg has too few healthy members during an experiment'
+              description: 'Healthy members of Cluster shop/pg dropped to 1, below the required minimum, during experiment kill.'
               runbook_url: 'docs/runbook/FirebreakSafetyBreach.md'
-  - name: and an incident like others while nothing does
+  - name: SafetyBreach does not fire without a run
     interval: 1m
     input_series:
       - series: 'firebreak_healthy_members{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -141,7 +141,7 @@ tests:
       - eval_time: 15m
         alertname: FirebreakSafetyBreach
         exp_alerts: []
-  - name: two writable members are told for an hour
+  - name: SplitBrain fires for an hour from the counter
     interval: 1m
     input_series:
       - series: 'firebreak_split_brain_events_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -159,13 +159,13 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'More than one member of Cluster shop/pg took writes'
-              description: 'While kill ran, more than one member of Cluster shop/pg took writes. What was written to one of them may be lost.'
+              summary: 'More than one member of Cluster shop/pg accepted writes'
+              description: 'During experiment kill, more than one member of Cluster shop/pg accepted writes. Writes to one of them may be lost.'
               runbook_url: 'docs/runbook/FirebreakSplitBrain.md'
       - eval_time: 2h
         alertname: FirebreakSplitBrain
         exp_alerts: []
-  - name: and for a day where the replica is gone that counted them
+  - name: SplitBrain fires for a day from the last run, without the counter
     interval: 1m
     input_series:
       - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Failed", reason="SplitBrain"}'
@@ -180,8 +180,8 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'More than one member of Cluster shop/pg took writes'
-              description: 'While kill ran, more than one member of Cluster shop/pg took writes. What was written to one of them may be lost.'
+              summary: 'More than one member of Cluster shop/pg accepted writes'
+              description: 'During experiment kill, more than one member of Cluster shop/pg accepted writes. Writes to one of them may be lost.'
               runbook_url: 'docs/runbook/FirebreakSplitBrain.md'
       - eval_time: 10m
         alertname: FirebreakSplitBrain
@@ -189,7 +189,7 @@ tests:
       - eval_time: 2m
         alertname: FirebreakRunFailed
         exp_alerts: []
-  - name: wrong data is told for a day, also when the replica that counted it is gone
+  - name: DataInconsistency fires for a day from the last run, without the counter
     interval: 1m
     input_series:
       - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="Failed", reason="DataInconsistency"}'
@@ -204,8 +204,8 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'Data of Cluster shop/pg is wrong after kill'
-              description: 'Rows that Cluster shop/pg had acknowledged are lost, doubled or different between members.'
+              summary: 'Cluster shop/pg has inconsistent data after experiment kill'
+              description: 'Rows that Cluster shop/pg had acknowledged are lost, duplicated or different between members.'
               runbook_url: 'docs/runbook/FirebreakDataInconsistency.md'
       - eval_time: 10m
         alertname: FirebreakDataInconsistency
@@ -213,7 +213,7 @@ tests:
       - eval_time: 2m
         alertname: FirebreakRunFailed
         exp_alerts: []
-  - name: and at once where a run is counted whose status is not kept
+  - name: DataInconsistency fires from the counter when the run is not retained
     interval: 1m
     input_series:
       - series: 'firebreak_data_inconsistencies_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -231,10 +231,10 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'Data of Cluster shop/pg is wrong after kill'
-              description: 'Rows that Cluster shop/pg had acknowledged are lost, doubled or different between members.'
+              summary: 'Cluster shop/pg has inconsistent data after experiment kill'
+              description: 'Rows that Cluster shop/pg had acknowledged are lost, duplicated or different between members.'
               runbook_url: 'docs/runbook/FirebreakDataInconsistency.md'
-  - name: a watch is blind after half a minute
+  - name: WatchBlind fires after 30 seconds without an observation
     interval: 1m
     input_series:
       - series: 'firebreak_run_watched_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", run="kill-1"}'
@@ -254,10 +254,10 @@ tests:
               run: 'kill-1'
               severity: 'critical'
             exp_annotations:
-              summary: 'Nobody watches PodKill on Cluster shop/pg'
-              description: 'The fault of shop/kill-1 is in effect, and for 2m 0s nobody has seen what it does.'
+              summary: 'PodKill on Cluster shop/pg is unmonitored'
+              description: 'The fault of run shop/kill-1 is active, and firebreak has not observed the database for 2m 0s.'
               runbook_url: 'docs/runbook/FirebreakWatchBlind.md'
-  - name: a fault that does not end is told until it has
+  - name: RevertFailed fires until the fault ends
     interval: 1m
     input_series:
       - series: 'firebreak_cleanup_stuck{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -275,13 +275,13 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'What kill did to Cluster shop/pg does not end'
-              description: 'A fault of shop/kill was told to end and is still there. It is tried again until it is gone; nothing else starts on Cluster shop/pg meanwhile.'
+              summary: 'Failed to revert the fault of kill on Cluster shop/pg'
+              description: 'A fault of shop/kill is still active after firebreak tried to end it. firebreak keeps retrying, and starts no other experiment on Cluster shop/pg until it succeeds.'
               runbook_url: 'docs/runbook/FirebreakRevertFailed.md'
       - eval_time: 25m
         alertname: FirebreakRevertFailed
         exp_alerts: []
-  - name: what is left behind for a moment is none
+  - name: Orphans ignores short-lived leftovers
     interval: 1m
     input_series:
       - series: 'firebreak_orphans{kind="NetworkPolicy"}'
@@ -297,10 +297,10 @@ tests:
               kind: 'NetworkPolicy'
               severity: 'warning'
             exp_annotations:
-              summary: '2 NetworkPolicy of chaos were left behind'
-              description: 'Objects of kind NetworkPolicy belong to runs that are over and cannot be removed, or say that they are chaos and are older than an hour.'
+              summary: 'Leftover chaos objects of kind NetworkPolicy: 2'
+              description: 'NetworkPolicy objects belong to finished runs and cannot be deleted, or are labelled as chaos and are more than an hour old.'
               runbook_url: 'docs/runbook/FirebreakOrphans.md'
-  - name: a database has to be whole again after a run
+  - name: PostRunUnhealthy fires on missing members after a run
     interval: 1m
     input_series:
       - series: 'firebreak_healthy_members{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -318,13 +318,13 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'critical'
             exp_annotations:
-              summary: 'Cluster shop/pg is not whole after an experiment'
+              summary: 'Cluster shop/pg is unhealthy after an experiment'
               description: 'An experiment on Cluster shop/pg ended within the last hour, and only 2 of its members are healthy.'
               runbook_url: 'docs/runbook/FirebreakPostRunUnhealthy.md'
       - eval_time: 90m
         alertname: FirebreakPostRunUnhealthy
         exp_alerts: []
-  - name: but not while the next one is at work
+  - name: PostRunUnhealthy does not fire during the next run
     interval: 1m
     input_series:
       - series: 'firebreak_healthy_members{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -339,7 +339,7 @@ tests:
       - eval_time: 20m
         alertname: FirebreakPostRunUnhealthy
         exp_alerts: []
-  - name: a slow recovery is told for a day
+  - name: RecoverySlow fires for a day
     interval: 1m
     input_series:
       - series: 'firebreak_last_recovery_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -360,12 +360,12 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'Cluster shop/pg took 2m 30s to recover'
-              description: 'After PodKill by kill, Cluster shop/pg recovered later than it may.'
+              description: 'Cluster shop/pg missed its recovery deadline after PodKill in experiment kill.'
               runbook_url: 'docs/runbook/FirebreakRecoverySlow.md'
       - eval_time: 10m
         alertname: FirebreakRecoverySlow
         exp_alerts: []
-  - name: the objective is missed by one recovery of twenty that takes too long, in either format
+  - name: RecoveryObjective fires when 5 of 20 recoveries are slow, with le="300.0"
     interval: 1m
     input_series:
       - series: 'firebreak_recoveries_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="InTime"}'
@@ -384,10 +384,10 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'warning'
             exp_annotations:
-              summary: 'Cluster shop/pg misses its objective of recovery'
+              summary: 'Cluster shop/pg is missing its recovery time objective'
               description: 'Only 75% of the recoveries of Cluster shop/pg took five minutes or less.'
               runbook_url: 'docs/runbook/FirebreakRecoveryObjective.md'
-  - name: and not by those that do not
+  - name: RecoveryObjective does not fire when all recoveries are fast, with le="300"
     interval: 1m
     input_series:
       - series: 'firebreak_recoveries_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", outcome="InTime"}'
@@ -398,7 +398,7 @@ tests:
       - eval_time: 1h
         alertname: FirebreakRecoveryObjective
         exp_alerts: []
-  - name: lost data wants somebody now
+  - name: RpoBreach is critical on data loss
     interval: 1m
     input_series:
       - series: 'firebreak_data_loss_bytes_total{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -417,9 +417,9 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Cluster shop/pg lost data'
-              description: '4kiB that Cluster shop/pg had acknowledged were lost while kill ran.'
+              description: 'Cluster shop/pg lost 4kiB of acknowledged data during experiment kill.'
               runbook_url: 'docs/runbook/FirebreakRpoBreach.md'
-  - name: an old backup does while something runs
+  - name: RpoBreach warns of an old backup during a run
     interval: 1m
     input_series:
       - series: 'firebreak_last_backup_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -436,10 +436,10 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'warning'
             exp_annotations:
-              summary: 'Cluster shop/pg is tried without a new backup'
-              description: 'kill runs on Cluster shop/pg, whose newest backup is 1d 2h 15m 0s old.'
+              summary: 'Cluster shop/pg has no recent backup during an experiment'
+              description: 'Experiment kill is running on Cluster shop/pg, whose latest backup is 1d 2h 15m 0s old.'
               runbook_url: 'docs/runbook/FirebreakRpoBreach.md'
-  - name: and is nobody's concern while nothing does
+  - name: RpoBreach ignores an old backup without a run
     interval: 1m
     input_series:
       - series: 'firebreak_last_backup_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill"}'
@@ -448,7 +448,7 @@ tests:
       - eval_time: 15m
         alertname: FirebreakRpoBreach
         exp_alerts: []
-  - name: a tick that nobody dealt with is missed
+  - name: ScheduleMissed fires on an unhandled tick
     interval: 1m
     input_series:
       - series: 'firebreak_schedule_next_tick_timestamp_seconds{namespace="shop", experiment="kill"}'
@@ -465,10 +465,10 @@ tests:
               experiment: 'kill'
               severity: 'warning'
             exp_annotations:
-              summary: 'shop/kill missed a tick'
-              description: 'A tick of kill passed while nobody dealt with it, or was dealt with too late.'
+              summary: 'shop/kill missed a scheduled run'
+              description: 'firebreak did not handle a tick of kill, or handled it too late.'
               runbook_url: 'docs/runbook/FirebreakScheduleMissed.md'
-  - name: and so is one that was dealt with too late
+  - name: ScheduleMissed fires on a tick that was handled too late
     interval: 1m
     input_series:
       - series: 'firebreak_schedule_ticks_total{namespace="shop", experiment="kill", outcome="TooLate"}'
@@ -487,10 +487,10 @@ tests:
               experiment: 'kill'
               severity: 'warning'
             exp_annotations:
-              summary: 'shop/kill missed a tick'
-              description: 'A tick of kill passed while nobody dealt with it, or was dealt with too late.'
+              summary: 'shop/kill missed a scheduled run'
+              description: 'firebreak did not handle a tick of kill, or handled it too late.'
               runbook_url: 'docs/runbook/FirebreakScheduleMissed.md'
-  - name: what has not passed for more than two ticks is stale
+  - name: ScheduleStale fires after more than two ticks without a passing run
     interval: 1m
     input_series:
       - series: 'firebreak_schedule_period_seconds{namespace="shop", experiment="kill"}'
@@ -512,9 +512,9 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'shop/kill has not passed for 35m 0s'
-              description: 'More than two ticks of kill went by without a run that passed.'
+              description: 'Experiment kill has had no passing run for more than two ticks of its schedule.'
               runbook_url: 'docs/runbook/FirebreakScheduleStale.md'
-  - name: also when it never has
+  - name: ScheduleStale fires for an experiment that has never passed
     interval: 1m
     input_series:
       - series: 'firebreak_schedule_period_seconds{namespace="shop", experiment="kill"}'
@@ -534,9 +534,9 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'shop/kill has not passed for 40m 0s'
-              description: 'More than two ticks of kill went by without a run that passed.'
+              description: 'Experiment kill has had no passing run for more than two ticks of its schedule.'
               runbook_url: 'docs/runbook/FirebreakScheduleStale.md'
-  - name: a stop is asked about after a day
+  - name: EmergencyStopEngaged fires after a day
     interval: 1m
     input_series:
       - series: 'firebreak_emergency_stop_timestamp_seconds'
@@ -551,10 +551,10 @@ tests:
           - exp_labels:
               severity: 'info'
             exp_annotations:
-              summary: 'An EmergencyStop has been there for 1d 0h 5m 0s'
-              description: 'While there is an EmergencyStop no experiment starts in its scope. It may have been forgotten.'
+              summary: 'An EmergencyStop has been active for 1d 0h 5m 0s'
+              description: 'No experiment starts in the scope of an EmergencyStop. It may have been forgotten.'
               runbook_url: 'docs/runbook/FirebreakEmergencyStopEngaged.md'
-  - name: nothing is heard of firebreak
+  - name: GuardDown fires when no replica is scraped
     interval: 1m
     alert_rule_test:
       - eval_time: 2m
@@ -566,10 +566,10 @@ tests:
           - exp_labels:
               severity: 'critical'
             exp_annotations:
-              summary: 'firebreak does not answer, or nobody leads'
-              description: 'For five minutes no replica told anything, none was the leader, or the API server got no answer of the webhook.'
+              summary: 'firebreak is unreachable or has no leader'
+              description: 'For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.'
               runbook_url: 'docs/runbook/FirebreakGuardDown.md'
-  - name: replicas are there, and one leads
+  - name: GuardDown does not fire with replicas and a leader
     interval: 1m
     input_series:
       - series: 'firebreak_build_info{version="1"}'
@@ -582,7 +582,7 @@ tests:
       - eval_time: 10m
         alertname: FirebreakGuardDown
         exp_alerts: []
-  - name: replicas are there, and none leads
+  - name: GuardDown fires without a leader
     interval: 1m
     input_series:
       - series: 'firebreak_build_info{version="1"}'
@@ -596,10 +596,10 @@ tests:
           - exp_labels:
               severity: 'critical'
             exp_annotations:
-              summary: 'firebreak does not answer, or nobody leads'
-              description: 'For five minutes no replica told anything, none was the leader, or the API server got no answer of the webhook.'
+              summary: 'firebreak is unreachable or has no leader'
+              description: 'For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.'
               runbook_url: 'docs/runbook/FirebreakGuardDown.md'
-  - name: the API server gets no answer
+  - name: GuardDown fires when webhook calls fail
     interval: 1m
     input_series:
       - series: 'firebreak_build_info{version="1"}'
@@ -615,10 +615,10 @@ tests:
           - exp_labels:
               severity: 'critical'
             exp_annotations:
-              summary: 'firebreak does not answer, or nobody leads'
-              description: 'For five minutes no replica told anything, none was the leader, or the API server got no answer of the webhook.'
+              summary: 'firebreak is unreachable or has no leader'
+              description: 'For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.'
               runbook_url: 'docs/runbook/FirebreakGuardDown.md'
-  - name: a certificate ends in six days
+  - name: CertificateExpiring fires six days before expiry
     interval: 1m
     input_series:
       - series: 'firebreak_webhook_certificate_expiry_timestamp_seconds'
@@ -633,10 +633,10 @@ tests:
           - exp_labels:
               severity: 'warning'
             exp_annotations:
-              summary: 'The certificate of the webhook ends in 6d 0h 0m 0s'
-              description: 'Once it has ended the API server gets no answer, and chaos objects are refused.'
+              summary: 'The webhook''s serving certificate expires in 6d 0h 0m 0s'
+              description: 'After it expires, the API server cannot call the webhook and rejects chaos objects.'
               runbook_url: 'docs/runbook/FirebreakCertificateExpiring.md'
-  - name: one clock is behind
+  - name: ClockSkew fires for the replica whose clock is behind
     interval: 1m
     input_series:
       - series: 'firebreak_clock_timestamp_seconds{instance="a"}'
@@ -654,10 +654,10 @@ tests:
               instance: 'a'
               severity: 'warning'
             exp_annotations:
-              summary: 'The clock of a is 10s off'
-              description: 'Ticks, deadlines and windows are told by the clock of the replica that leads.'
+              summary: 'The clock of a is off by 10s'
+              description: 'Ticks, deadlines and policy windows use the leader''s clock.'
               runbook_url: 'docs/runbook/FirebreakClockSkew.md'
-  - name: one replica has lost sight of the cluster
+  - name: OutOfSight fires for the replica whose cache is stale
     interval: 1m
     input_series:
       - series: 'firebreak_watch_staleness_seconds{instance="a"}'
@@ -675,10 +675,10 @@ tests:
               instance: 'a'
               severity: 'warning'
             exp_annotations:
-              summary: 'a has not seen the cluster for 3m 20s'
-              description: 'This replica denies all chaos that it is asked about, because it cannot tell what would be hit.'
+              summary: 'The watch cache of a is 3m 20s out of date'
+              description: 'This replica denies all chaos, because it cannot determine what would be affected.'
               runbook_url: 'docs/runbook/FirebreakOutOfSight.md'
-  - name: a controller is not recognized
+  - name: ControllerNotRecognized fires for 15 minutes
     interval: 1m
     input_series:
       - series: 'firebreak_unrecognized_controller_timestamp_seconds{instance="a", account="system:serviceaccount:tools:split", cause="RepeatedDenials"}'
@@ -693,12 +693,12 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'system:serviceaccount:tools:split is not recognized as a controller (RepeatedDenials)'
-              description: 'If it is the controller of a chaos tool, add it to the setting accounts.tools. Until then only its updates that save records are admitted.'
+              description: 'If it is a chaos tool''s controller, add it to the accounts.tools setting. Until then, only updates that save records are admitted from it.'
               runbook_url: 'docs/runbook/FirebreakControllerNotRecognized.md'
       - eval_time: 20m
         alertname: FirebreakControllerNotRecognized
         exp_alerts: []
-  - name: alerts of a database are kept back while something is at work on it
+  - name: FaultActive fires while a fault is active, not during preflight
     interval: 1m
     input_series:
       - series: 'firebreak_run_phase{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="PodKill", run="kill-1", phase="Preflight"}'
@@ -717,6 +717,6 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'none'
             exp_annotations:
-              summary: 'An experiment is at work on Cluster shop/pg'
-              description: 'Alerts of Cluster shop/pg are expected while this is there.'
+              summary: 'An experiment is running on Cluster shop/pg'
+              description: 'Other alerts for Cluster shop/pg are expected while this one fires.'
               runbook_url: 'docs/runbook/FirebreakFaultActive.md'
