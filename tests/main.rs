@@ -1,14 +1,14 @@
-//! The one test program: a module a subject.
+//! The single integration test binary, with one module per area.
 
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::panic,
-    reason = "tests stop at the first surprise"
+    reason = "tests panic on the first unexpected result"
 )]
 #![allow(
     clippy::disallowed_methods,
-    reason = "tests read files and start the program"
+    reason = "tests read files and run the binary"
 )]
 
 mod support;

@@ -1,4 +1,4 @@
-//! Inventories of whole clusters: recorded ones, and manifests that stand for one.
+//! Inventories of entire clusters, built from recordings or from manifests.
 
 use firebreak::cli::inputs::manifest::Reader;
 use firebreak::fault::{Mode, NodeQuery, NodeTarget};
@@ -8,7 +8,7 @@ use firebreak::inventory::{
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
-/// The objects of a `List`.
+/// Parses the items of a `List`.
 fn listed(text: &str) -> Vec<Object> {
     let list: Value = serde_json::from_str(text).unwrap();
     let items = list["items"].as_array().unwrap().iter();
@@ -17,7 +17,7 @@ fn listed(text: &str) -> Vec<Object> {
         .collect()
 }
 
-/// The objects of the example world.
+/// Reads the objects of the example world.
 fn example() -> Vec<Object> {
     let world = format!("{}/examples/world", env!("CARGO_MANIFEST_DIR"));
     let reading = Reader::default().read(&[world], &mut std::io::empty());
@@ -47,7 +47,7 @@ pub(crate) fn read(objects: Vec<Value>) -> Vec<Object> {
 pub(crate) fn group<'i>(inventory: &'i Inventory, name: &str) -> &'i Group {
     let mut groups = inventory.groups().map(|(_, group)| group);
     let found = groups.find(|group| group.to_string() == name);
-    found.unwrap_or_else(|| panic!("no {name} in {:?}", all(inventory)))
+    found.unwrap_or_else(|| panic!("group {name} not found in {:?}", all(inventory)))
 }
 
 fn all(inventory: &Inventory) -> Vec<String> {
@@ -61,7 +61,7 @@ pub(crate) fn database<'i>(inventory: &'i Inventory, name: &str) -> &'i Database
     group(inventory, name)
         .database
         .as_ref()
-        .unwrap_or_else(|| panic!("{name} is no database"))
+        .unwrap_or_else(|| panic!("{name} is not a database"))
 }
 
 pub(crate) fn names<'i>(inventory: &'i Inventory, pods: &[PodId]) -> Vec<&'i str> {
@@ -74,7 +74,7 @@ pub(crate) fn writers<'i>(inventory: &'i Inventory, name: &str) -> Vec<&'i str> 
     match &database(inventory, name).writer {
         Writer::Known(pods) => names(inventory, pods),
         Writer::Any { probable } | Writer::Untold { probable } => {
-            panic!("any, probably {probable:?}")
+            panic!("expected a known primary, got any member (probably {probable:?})")
         }
     }
 }
@@ -103,7 +103,7 @@ fn a_recorded_xtradb_cluster_is_recognised_whole() {
     let state = "its state is \"error\": Error: validate cr: backup.Image can't be empty";
     assert_eq!(database.unhealthy.as_deref(), Some(state));
     assert_eq!(database.backup, Backup::Never);
-    // It is asked for, and there is no backup to begin with.
+    // Point-in-time recovery is enabled, but there is no base backup to recover from.
     assert_eq!(database.point_in_time, Some(false));
     assert_eq!(database.backup_schedules, [("0 2 * * *".to_owned(), None)]);
     assert!(inventory.pods().all(|(_, pod)| pod.healthy));
@@ -130,7 +130,7 @@ fn members_without_their_resource_are_still_a_database_and_not_healthy() {
     let database = database(&inventory, CLUSTER1);
     assert_eq!(
         database.unhealthy.as_deref(),
-        Some("its resource is not in the inventory")
+        Some("its custom resource is not in the inventory")
     );
     assert_eq!(database.quorum, Quorum::Majority(3));
     assert!(matches!(database.backup, Backup::Unknown(_)));
@@ -206,11 +206,7 @@ fn nothing_takes_over_from_the_primary_of_a_bitnami_chart() {
             .backup_schedules
             .contains(&("0 0 * * *".to_owned(), zone))
     );
-    assert!(
-        database
-            .recognised_by
-            .ends_with("; nothing promotes another member")
-    );
+    assert!(database.recognised_by.ends_with("; no automatic failover"));
 }
 
 #[test]
@@ -295,7 +291,7 @@ fn marked_pods_are_not_healthy() {
     assert_eq!(inventory.pods().filter(|(_, pod)| !pod.healthy).count(), 1);
 }
 
-/// The same value with one of its parts, by number, replaced.
+/// Returns a copy of `value` in which the node at pre-order index `index` is replaced.
 fn broken(value: &Value, part: &mut usize, by: &Value) -> Value {
     if *part == 0 {
         *part = usize::MAX;
@@ -380,7 +376,7 @@ fn a_pod_does_not_serve_on_a_node_that_is_gone() {
         healthy.collect::<Vec<_>>()
     };
     let pods = vec![pod("a", "n1"), pod("b", "n2")];
-    // Where no node is known, none is missing.
+    // If the inventory has no nodes at all, no node counts as missing.
     assert_eq!(healthy(pods.clone()), [true, true]);
     assert_eq!(healthy([pods, vec![node]].concat()), [true, false]);
 }
@@ -395,11 +391,11 @@ fn a_pod_that_failed_for_good_is_no_member_of_anything() {
         (group.size, group.members.len())
     };
     assert_eq!(pod("Never"), (0, 0));
-    // One that was evicted is missed.
+    // An evicted pod still counts as a member.
     assert_eq!(pod("Always"), (1, 1));
 }
 
-/// An object of the namespace `db`.
+/// Builds an object in the namespace `db`.
 fn of_db(version: &str, kind: &str, name: &str, spec: &Value) -> Value {
     json!({"apiVersion": version, "kind": kind,
         "metadata": {"name": name, "namespace": "db"}, "spec": spec})

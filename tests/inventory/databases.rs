@@ -1,4 +1,4 @@
-//! What is known of databases, operator by operator.
+//! Database detection and status, for each operator.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::inventory::clusters::{at, database, group, manifests, names, read, recorded, writers};
 
-/// The CloudNativePG cluster `pg` of three, with these values at these paths.
+/// Builds the three-instance CloudNativePG cluster `pg`. `overrides` maps field paths to values.
 fn cluster(rest: &Value) -> Value {
     let mut object = json!({
         "apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
@@ -17,7 +17,7 @@ fn cluster(rest: &Value) -> Value {
     object
 }
 
-/// Puts values at paths.
+/// Sets each value at its slash-separated path.
 fn set(object: &mut Value, values: &Value) {
     for (path, value) in values.as_object().unwrap() {
         let at = path.split('/').fold(&mut *object, |at, key| &mut at[key]);
@@ -25,7 +25,7 @@ fn set(object: &mut Value, values: &Value) {
     }
 }
 
-/// What is said of the cluster `pg` when it is recorded with these fields.
+/// Returns the database for a recorded cluster `pg` with these overrides.
 fn assessed(rest: &Value) -> Database {
     let expanded = manifests(vec![cluster(&json!({}))]);
     let pods = expanded.pods().map(|(_, pod)| {
@@ -61,7 +61,7 @@ fn a_cloudnative_pg_cluster_is_unhealthy_unless_it_says_otherwise_in_every_way()
         (
             "status/conditions",
             json!([]),
-            "its condition Ready is not set",
+            "its Ready condition is not set",
         ),
         (
             "status/readyInstances",
@@ -76,7 +76,7 @@ fn a_cloudnative_pg_cluster_is_unhealthy_unless_it_says_otherwise_in_every_way()
         (
             "metadata/annotations",
             json!({"cnpg.io/reconciliationLoop": "disabled"}),
-            "its operator is told not to act, so nothing would fail over",
+            "reconciliation is disabled, so there would be no failover",
         ),
     ] {
         assert_eq!(unhealthy(field, value), reason);
@@ -89,7 +89,7 @@ fn during_a_switchover_both_primaries_count() {
     let database = assessed(&json!({"status": status}));
     assert!(matches!(database.writer, Writer::Known(ref pods) if pods.len() == 2));
     assert_eq!(database.standbys.len(), 1);
-    let moves = "its primary moves from \"pg-1\" to \"pg-3\"";
+    let moves = "its primary is switching from \"pg-1\" to \"pg-3\"";
     assert_eq!(database.busy.as_deref(), Some(moves));
 }
 
@@ -145,7 +145,7 @@ fn only_a_completed_backup_of_this_cluster_counts() {
         with(vec![backup("a", "completed", "2026-10-01T00:00:00Z")]).0,
         Backup::Never
     );
-    let unreadable = Backup::Unknown("Backup a does not say when it finished".to_owned());
+    let unreadable = Backup::Unknown("Backup a has no valid completion time".to_owned());
     assert_eq!(
         with(vec![backup("a", "completed", "yesterday")]).0,
         unreadable
@@ -157,7 +157,7 @@ fn only_a_completed_backup_of_this_cluster_counts() {
     );
 }
 
-/// The pods of a StatefulSet of three and that StatefulSet, with these labels.
+/// Builds a StatefulSet with three replicas and these pod labels.
 fn stateful(name: &str, labels: &Value, container: &Value, claims: bool) -> Vec<Value> {
     let claims = if claims {
         json!([{"metadata": {"name": "data"}}])
@@ -187,7 +187,7 @@ fn a_stateful_set_is_a_database_by_its_name_its_port_or_its_image() {
     );
     assert_eq!(
         reason(&json!({}), &json!({"ports": [{"containerPort": 5432}]})).unwrap(),
-        "probably: a StatefulSet with volumes that listens at 5432"
+        "probably: a StatefulSet with volumes that listens on port 5432"
     );
     assert_eq!(
         reason(&json!({}), &json!({"image": "library/mongo:8"})).unwrap(),
@@ -265,7 +265,8 @@ fn two_replica_sets_are_two_databases_and_the_voters_of_a_chart_are_one() {
     );
 }
 
-/// What is said of a Deployment of one pod with a claim, labelled and annotated so.
+/// Returns the database, if any, detected in a single-pod Deployment with a PVC and these labels
+/// and annotations.
 fn deployed(labels: &Value, annotations: &Value) -> Option<Database> {
     let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "d"}});
     let inventory = manifests(vec![json!({
@@ -289,8 +290,8 @@ fn a_deployment_with_a_claim_is_probably_what_its_name_says() {
     );
     assert_eq!(
         found.doubt.unwrap(),
-        "it was taken for postgresql, as a Deployment with volumes, labelled app=postgres; \
-         annotate it with firebreak.dev/database"
+        "it is assumed to be postgresql because it is a Deployment with volumes, labelled \
+         app=postgres; annotate it with firebreak.dev/database"
     );
     let marked = |engine: &str| {
         let mark = json!({"firebreak.dev/database": engine});
@@ -321,14 +322,14 @@ fn a_database_told_to_have_no_pods_is_paused() {
     let found = group(&inventory, "StatefulSet db/s");
     assert_eq!((found.size, found.members.len()), (0, 0));
     assert!(found.database.as_ref().unwrap().paused);
-    // The StatefulSet of an operator without pods is no database beside the operator's.
+    // An operator's StatefulSet without pods is not a separate database.
     objects[0]["metadata"]["ownerReferences"] =
         json!([{"apiVersion": "x.io/v1", "kind": "X", "name": "x", "controller": true}]);
     assert_eq!(recorded(&read(objects)).groups().len(), 0);
 }
 
-/// What is said of the XtraDB cluster `c1` of three behind HAProxy, ready but for these values,
-/// with these objects beside it, and what it is said of.
+/// Returns the inventory and the database for the three-member XtraDB cluster `c1` behind HAProxy.
+/// The cluster is ready, except for `overrides`. `related` is added to the inventory.
 fn xtradb(rest: &Value, beside: Vec<Value>) -> (Inventory, Database) {
     let mut object = json!({
         "apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
@@ -371,7 +372,7 @@ fn writes_go_to_the_last_member_behind_haproxy_and_to_the_first_behind_proxysql(
 fn an_xtradb_cluster_is_healthy_when_its_operator_has_seen_its_spec() {
     let unhealthy = |rest: &Value| xtradb(rest, vec![]).1.unhealthy;
     assert_eq!(unhealthy(&json!({})), None);
-    let behind = Some("its operator has not seen its current spec yet".to_owned());
+    let behind = Some("its operator has not observed the current generation yet".to_owned());
     assert_eq!(unhealthy(&json!({"metadata/generation": 3})), behind);
     assert_eq!(unhealthy(&json!({"status": {"state": "ready"}})), behind);
     let paused = xtradb(&json!({"spec/pause": true}), vec![]).1;
@@ -414,7 +415,7 @@ fn a_restore_keeps_its_database_busy_until_it_ends() {
     assert_eq!(busy("Restoring").as_deref(), Some(restoring));
     assert_eq!(
         busy("").as_deref(),
-        Some("PerconaXtraDBClusterRestore x has not begun")
+        Some("PerconaXtraDBClusterRestore x has not started")
     );
     assert_eq!(busy("Succeeded"), None);
     assert_eq!(busy("Failed"), None);

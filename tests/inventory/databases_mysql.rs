@@ -1,4 +1,5 @@
-//! What the operators of MySQL and MariaDB would make of their resources, whatever is in them.
+//! Inventories inferred from the custom resources of the MySQL and MariaDB operators, including
+//! malformed ones.
 
 use firebreak::inventory::{Database, Inventory, Origin, Quorum, Writer};
 use firebreak::object::Object;
@@ -16,7 +17,7 @@ fn maria(spec: &Value) -> Value {
         "metadata": {"name": "shop", "namespace": "db"}, "spec": spec})
 }
 
-/// Every database and workload, with how many members it has.
+/// Lists every database and workload with its number of members.
 fn sizes(inventory: &Inventory) -> Vec<String> {
     let groups = inventory.groups();
     let size = |group: &firebreak::inventory::Group| format!("{group}: {}", group.members.len());
@@ -170,7 +171,7 @@ fn the_schedules_of_a_mariadb_are_those_of_the_backups_that_name_it() {
     assert_eq!(found.busy, None);
 }
 
-/// Fields of which the families read something.
+/// Fields that the database families read.
 const FIELDS: &[&str] = &[
     "spec",
     "status",

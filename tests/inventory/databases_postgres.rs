@@ -1,4 +1,5 @@
-//! The pods that operators of PostgreSQL would make of manifests, and of manifests that are odd.
+//! Inventories inferred from the custom resources of the PostgreSQL operators, including malformed
+//! ones.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -11,7 +12,7 @@ use crate::inventory::clusters::{database, group, manifests, names, read, record
 use crate::judge::spec::{objects, sections};
 use crate::readers::mangled::{oddities, places};
 
-/// The names of everything in an inventory, with the number of its members.
+/// Lists every database and workload with its number of members.
 fn groups(inventory: &Inventory) -> Vec<String> {
     let groups = inventory.groups().map(|(_, group)| group);
     groups
@@ -107,7 +108,8 @@ fn the_first_member_of_manifests_leads_in_the_word_of_its_operator() {
     }
 }
 
-/// Three members with these labels, the first labelled as the leader, and which of them serve.
+/// Builds three members with these labels, the first labelled as the leader. `serving` gives the
+/// readiness of each.
 fn members(labels: &Value, (role, leader): (&str, &str), serving: [bool; 3]) -> Vec<Value> {
     let member = |(index, serves): (usize, bool)| {
         let mut labels = labels.clone();
@@ -134,7 +136,7 @@ fn a_leader_that_does_not_serve_may_have_been_followed_by_another() {
         };
         assert!(is_known([true, true, false]), "{name}");
         assert!(!is_known([false, true, false]), "{name}");
-        // Nobody is there who could have taken over.
+        // No other member is ready, so none can have taken over.
         assert!(is_known([false; 3]), "{name}");
     }
 }
@@ -167,7 +169,7 @@ fn without_a_word_of_its_size_a_database_is_as_large_as_its_pods() {
     assert_eq!(group(&inventory, "PostgresCluster db/c").size, 3);
 }
 
-/// Every object in the worlds of the specifications of databases.
+/// Returns every object in the `yaml world` blocks of `tests/spec/databases`.
 fn specified() -> Vec<Object> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/databases");
     let mut found: Vec<Object> = Vec::new();
@@ -198,7 +200,7 @@ fn whatever_stands_in_a_resource_an_inventory_is_made_of_it() {
         {
             let mut value = object.value().clone();
             *value.pointer_mut(path).unwrap() = oddity.clone();
-            // What has no name is no object.
+            // Skip mutations that leave the object without a valid name.
             let Ok(mangled) = Object::new(value) else {
                 continue;
             };

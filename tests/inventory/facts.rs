@@ -1,4 +1,5 @@
-//! What is kept of a cluster: as much as a decision needs, whichever way it came to be known.
+//! The inventory stores everything that a decision needs, whether its objects come from watches or
+//! from a recording.
 
 use std::fs;
 use std::path::Path;
@@ -28,7 +29,7 @@ pub(crate) fn example_world() -> Vec<Object> {
     manifests.map(|manifest| manifest.object).collect()
 }
 
-/// The worlds that were recorded.
+/// Returns the recorded worlds.
 #[expect(clippy::print_stdout, reason = "a test that did not run says so")]
 fn worlds() -> Vec<Vec<Object>> {
     let listed = |text: &str| -> Vec<Object> {
@@ -58,7 +59,7 @@ pub(crate) fn policies() -> PolicySet {
     PolicySet::compile(&policies).unwrap()
 }
 
-/// What the examples ask for.
+/// Returns the admission request of each example, with its file name.
 pub(crate) fn requests() -> Vec<(String, Request)> {
     let examples = examples::examples().unwrap().into_iter();
     let request = |it: examples::Example| {
@@ -68,7 +69,7 @@ pub(crate) fn requests() -> Vec<(String, Request)> {
     examples.map(request).collect()
 }
 
-/// A recorded world with what is live in it.
+/// Builds the inventory of a recorded world, including its live chaos.
 fn recorded(objects: &[Object]) -> Inventory {
     let inventory = Inventory::from_objects(objects, Origin::Recorded);
     let live = live(objects, &inventory);
@@ -94,7 +95,8 @@ fn assert_same(one: &Inventory, other: &Inventory) {
     assert_eq!(one.surroundings(), other.surroundings());
 }
 
-/// The same object with what API servers, tools and people put into every one, and nobody reads.
+/// Returns a copy of the object with fields that API servers, tools and users commonly add and that
+/// firebreak does not read.
 fn noisy(object: &Object) -> Object {
     let mut value = object.value().clone();
     let fields = json!({"f:metadata": {"f:labels": {"f:app": {}}}});
@@ -152,7 +154,8 @@ fn a_cluster_that_is_watched_is_the_one_that_is_recorded() {
         rng.shuffle(&mut shuffled);
         let mut cluster = watched_cluster(&shuffled);
         assert_same(&cluster.inventory(), &whole);
-        // What goes and comes back, what is listed again, and what is not listed any more.
+        // Remove and re-add half of the objects, put the rest again, and add and remove a stray
+        // pod.
         for object in shuffled.iter().take(world.len() / 2) {
             cluster.remove(object.reference());
         }
@@ -189,7 +192,7 @@ fn what_is_recorded_of_a_cluster_makes_the_same_inventory_however_it_is_written(
     }
 }
 
-/// Text that YAML may take for something else.
+/// Strings that YAML could parse as something else.
 const ODD: &[&str] = &[
     "",
     " ",
@@ -303,13 +306,13 @@ fn what_is_reserved_is_counted_beside_what_is_live() {
     objects.push(kill.object.clone().unwrap());
     let inventory = recorded(&objects);
     assert_eq!(inventory.active().len(), 1);
-    let more = inventory.with_reserved(inventory.active().to_vec(), vec!["untold".to_owned()]);
+    let more = inventory.with_reserved(inventory.active().to_vec(), vec!["unreadable".to_owned()]);
     assert_eq!((inventory.active().len(), more.active().len()), (1, 2));
-    assert_eq!(more.unread(), ["untold"]);
+    assert_eq!(more.unread(), ["unreadable"]);
     assert!(more.pods().eq(inventory.pods()));
-    let none = inventory.with_reserved(Vec::new(), vec!["untold".to_owned()]);
+    let none = inventory.with_reserved(Vec::new(), vec!["unreadable".to_owned()]);
     assert_eq!(none.active(), inventory.active());
-    assert_eq!(none.unread(), ["untold"]);
+    assert_eq!(none.unread(), ["unreadable"]);
 }
 
 #[test]
@@ -347,10 +350,12 @@ fn what_is_gone_is_neither_counted_nor_recorded() {
 fn request_named(name: &str) -> Request {
     let mut all = requests().into_iter();
     let found = all.find(|(file, _)| file.contains(name));
-    found.unwrap_or_else(|| panic!("no example {name}")).1
+    found
+        .unwrap_or_else(|| panic!("example {name} not found"))
+        .1
 }
 
-/// The decision with which nothing is more permissive than `Allow`.
+/// Ranks the decision of a verdict; `Allow` is the lowest.
 fn strictness(verdict: &Verdict) -> u8 {
     match verdict.decision {
         Decision::Allow => 0,
@@ -359,7 +364,8 @@ fn strictness(verdict: &Verdict) -> u8 {
     }
 }
 
-/// A live object of Chaos Mesh, as it is found some time after it was applied.
+/// Returns a Chaos Mesh object as it is stored some time after it was applied, with its fault
+/// injected.
 fn injected(chaos: &Object, inventory: &Inventory) -> Object {
     let experiment = firebreak::fault::read(chaos, inventory.surroundings());
     let experiment = experiment.unwrap().unwrap();
@@ -409,7 +415,7 @@ fn what_is_judged_again_is_not_counted_beside_itself() {
         );
         again += usize::from(second.passed.is_none());
     }
-    assert!(again > 10, "only {again} were judged again");
+    assert!(again > 10, "only {again} updates were judged");
 }
 
 #[test]
@@ -430,7 +436,7 @@ fn an_earlier_object_of_the_same_name_is_another_one() {
     assert_eq!(
         beside(&chaos),
         all.saturating_sub(1),
-        "it does not say when it was made"
+        "an object without a creationTimestamp matches by name"
     );
     assert_eq!(beside(&made("2026-11-21T09:59:00Z")), all);
 }
@@ -445,7 +451,10 @@ fn everything_that_is_read_is_watched() {
         assert!(is_watched(family.group, family.kind), "{family:?}");
     }
     for (group, kind) in firebreak::fault::live_kinds() {
-        assert!(is_watched(group, kind), "{kind} of {group}");
+        assert!(
+            is_watched(group, kind),
+            "{kind} in group {group} is not watched"
+        );
     }
     for kind in ["BlastRadiusPolicy", "Exemption"] {
         assert!(is_watched(GROUP, kind));
@@ -482,7 +491,7 @@ fn an_annotation_that_is_not_kept_may_be_anything() {
     assert!(hit("cni.projectcalico.org/podIP") > 5);
 }
 
-/// By this a verdict leaves out what is live in other namespaces.
+/// The judge relies on this to ignore live chaos in other namespaces.
 #[test]
 fn the_pods_of_a_database_or_workload_and_of_a_budget_are_of_its_namespace() {
     for inventory in worlds().iter().map(|objects| recorded(objects)) {

@@ -1,4 +1,4 @@
-//! Which chaos objects of a cluster are live, by their records and not by their conditions.
+//! Detection of live chaos objects, which uses their records and not their conditions.
 
 use std::sync::Arc;
 
@@ -112,9 +112,13 @@ fn what_is_paused_until_a_schedule_lets_it_go_on_stays_live() {
     assert_eq!(
         paused(&none, &json!([])),
         0,
-        "whoever lets it go on is asked"
+        "unpausing it goes through admission"
     );
-    assert_eq!(paused(&nightly, &schedule), 0, "it is a run of its own");
+    assert_eq!(
+        paused(&nightly, &schedule),
+        0,
+        "it is a run that the Schedule owns"
+    );
 }
 
 #[test]
@@ -168,7 +172,7 @@ fn a_pod_under_a_pod_failure_is_not_healthy_though_it_is_ready() {
     assert_eq!(
         (impact.healthy, impact.remaining),
         (2, 1),
-        "joint with the one that is live"
+        "the impact includes the live experiment"
     );
 }
 
@@ -203,7 +207,7 @@ fn a_machine_that_is_stopped_takes_its_pods_with_it_whatever_its_record_names() 
     assert_eq!((impact.healthy, impact.remaining), (3, 1));
 }
 
-/// An engine of Litmus in a state, with a status.
+/// Builds a Litmus ChaosEngine with this `engineState` and `engineStatus`.
 fn engine(state: &str, status: &str) -> Object {
     object(json!({
         "apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
@@ -283,7 +287,7 @@ fn a_chaosblade_in_error_is_live_while_it_may_hit_anybody() {
     }
 }
 
-/// A schedule that starts the active one at once.
+/// Builds a ChaosSchedule that immediately starts the active ChaosEngine.
 fn schedule() -> Object {
     object(json!({
         "apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosSchedule",
@@ -320,12 +324,12 @@ fn what_an_engine_does_is_counted_once() {
     assert_eq!(
         world(&[&definition, &schedule]),
         1,
-        "before its engine is there"
+        "the schedule counts before its ChaosEngine exists"
     );
     assert_eq!(world(&[&definition, &schedule, &running]), 1);
 }
 
-/// Whether an object that `user` creates is one too many where one may be live at a time, and these are.
+/// Whether `user` creating `new` exceeds `maxConcurrent: 1`, given the `existing` objects.
 fn is_crowded(new: &Object, user: &str, beside: &[Object]) -> bool {
     let policy = object(json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
@@ -356,7 +360,7 @@ fn steps_of_one_workflow_are_one_experiment() {
     let new = step("drill", "b", &Value::Null);
     assert!(!is_crowded(&new, TOOL, std::slice::from_ref(&own)));
     assert!(is_crowded(&new, TOOL, &[other]));
-    // Anybody may write the label.
+    // Any user can set the label, so it counts only for the tool's ServiceAccount.
     assert!(is_crowded(&new, "engineer", &[own]));
 }
 
@@ -383,7 +387,7 @@ fn a_step_is_not_counted_beside_its_workflow_and_whatever_else_is_live_is() {
     assert_eq!(found(&running).experiments.len(), 2);
     let step = of_drill("PodChaos", "a-x7k2p-b5fmd", &kill);
     assert!(!is_crowded(&step, TOOL, &running));
-    // Anybody may write the label, and what is no step of it meets the workflow.
+    // Any user can set the label. An object that is not a step is concurrent with the workflow.
     assert!(is_crowded(&step, "engineer", &running));
     assert!(is_crowded(&chaos("pod-kill", &Value::Null), TOOL, &running));
     let other = chaos("pod-failure", &records(&["Injected"], "Run"));
@@ -400,7 +404,7 @@ fn an_engine_is_not_counted_beside_the_schedule_that_starts_it() {
     assert!(is_crowded(&object(other), "scheduler", &beside));
 }
 
-/// A chaos object that selects pods of these namespaces.
+/// Builds a chaos object that selects pods in these namespaces.
 fn aimed(name: &str, namespaces: &[&str], status: &Value) -> Object {
     let mut value = chaos("pod-failure", status).value().clone();
     value["metadata"]["name"] = json!(name);
@@ -420,10 +424,10 @@ fn a_verdict_looks_at_what_is_live_near_its_victims_and_at_what_may_be_anywhere(
         aimed("nobody", &["db"], &records(&[], "Run")),
     ]);
     assert_eq!(live.experiments.len(), 6);
-    // Other tools select in all namespaces.
+    // Other tools can select pods in all namespaces.
     let anywhere = Arc::make_mut(&mut live.experiments[2].experiment);
     let Aim::Pods(target) = &mut anywhere.faults[0].aim else {
-        panic!("it selects pods");
+        panic!("expected a fault that targets pods");
     };
     target.selection.queries[0].namespaces = Namespaces::All;
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded).with_live(live);

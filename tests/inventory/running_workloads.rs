@@ -1,4 +1,5 @@
-//! Programs that do not say that they are chaos, and take members of a database away: they count while they run.
+//! Workloads that are not declared as chaos but disrupt database members. They count as live chaos
+//! while they run.
 
 use firebreak::blast::reaches;
 use firebreak::cli::examples::now;
@@ -14,7 +15,7 @@ fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// The three members of a database, and what makes them.
+/// Builds the three members of a database and their StatefulSet.
 fn database() -> Vec<Object> {
     let labels = json!({"app": "postgresql"});
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
@@ -33,7 +34,7 @@ fn database() -> Vec<Object> {
     (0..3).map(member).chain([object(set)]).collect()
 }
 
-/// The cluster as it is kept while it is watched, with these as well.
+/// Builds the inventory of a watched cluster that has the database and the `extra` objects.
 fn world(more: &[Object]) -> Inventory {
     let mut cluster = Cluster::default();
     for object in database().iter().chain(more) {
@@ -48,7 +49,7 @@ fn policies(limits: &Value) -> PolicySet {
     PolicySet::compile([&object(policy)]).unwrap()
 }
 
-/// A Job without any label.
+/// Builds a Job without labels.
 fn job(script: &str, status: &Value) -> Object {
     let container = json!({"name": "a", "image": "kubectl", "command": ["sh", "-c", script]});
     object(json!({"apiVersion": "batch/v1", "kind": "Job",
@@ -131,7 +132,7 @@ fn what_they_may_hit_is_reserved() {
     assert_eq!(reserved.pods, ["db/pg-0"]);
 }
 
-/// The deletion of the first member, by whoever shows the token of this pod.
+/// Builds a request that deletes the first member, authenticated with the token of `client_pod`.
 fn deletion(asks: &str) -> Request {
     let member = database().remove(0);
     let name = "authentication.kubernetes.io/pod-name".to_owned();

@@ -1,4 +1,4 @@
-//! Selections, condition by condition.
+//! Pod and node selection, one criterion at a time.
 
 use serde_json::{Value, json};
 
@@ -224,19 +224,19 @@ fn a_node_that_only_its_pods_name_may_carry_any_label() {
     assert_eq!(world.nodes().len(), 1);
 }
 
-/// The labels of what is of a database of Zalando's operator.
+/// Returns the labels that the Zalando operator sets on a database's objects.
 fn spilo(cluster: &str, role: &str) -> Value {
     json!({"application": "spilo", "cluster-name": cluster, "spilo-role": role})
 }
 
-/// The labels of what is of a database of Crunchy's operator, with one more.
+/// Returns the labels that the Crunchy operator sets on a database's objects, plus `key`.
 fn hippo(key: &str, value: &str) -> Value {
     let group = "postgres-operator.crunchydata.com";
     let [cluster, data, key] = ["cluster", "data", key].map(|key| format!("{group}/{key}"));
     json!({cluster: "hippo", data: "postgres", key: value})
 }
 
-/// Two databases of Zalando's operator, one of which is called like the beginning of the other, and one of Crunchy's.
+/// Builds one Crunchy database and two Zalando databases, where one name is a prefix of the other.
 fn led_by_patroni() -> Vec<Value> {
     let database = |version: &str, kind: &str, name: &str| {
         json!({"apiVersion": version, "kind": kind, "spec": {},
@@ -261,7 +261,7 @@ fn led_by_patroni() -> Vec<Value> {
     ]
 }
 
-/// The Services that their operators and Patroni make, and others.
+/// Builds the Services that those operators and Patroni create, and some others.
 fn services() -> Vec<Value> {
     let service = |namespace: &str, name: &str, labels: Value, spec: Value| {
         json!({"apiVersion": "v1", "kind": "Service", "spec": spec,

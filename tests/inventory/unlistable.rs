@@ -1,4 +1,5 @@
-//! Kinds that are served and cannot be listed: an unknown is a worst case.
+//! Kinds that the API server serves but firebreak cannot list. Unknown state is treated as the
+//! worst case.
 
 use firebreak::cli::examples;
 use firebreak::fault;
@@ -19,7 +20,7 @@ fn marked(cluster: &Cluster, group: &str, kind: &str) -> Inventory {
     cluster.inventory()
 }
 
-/// How strict a decision is.
+/// Ranks a decision by strictness.
 fn rank(decision: Decision) -> u8 {
     match decision {
         Decision::Allow => 0,
@@ -203,7 +204,7 @@ fn what_is_known_again_is_known() {
     assert_eq!(cluster.inventory().unavailable(), None);
 }
 
-/// A pod with one container, which has a volume where it mounts one.
+/// Builds a pod with one container, and a PVC volume that the container may mount.
 fn pod(container: &Value) -> Value {
     json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": "x", "namespace": "web", "labels": {"chaosUID": "x"}},
@@ -297,7 +298,7 @@ fn policies_are_judged_without_a_cluster() {
     }))
     .unwrap();
     let request = Request::create(broken, User::named("engineer"));
-    let inventory = Inventory::unlisted("it was never listed");
+    let inventory = Inventory::unlisted("the cluster was never listed");
     let verdict = judge(&inventory, &PolicySet::default(), &request, examples::now());
     assert_eq!(verdict.violations[0].reason, Reason::PolicyInvalid);
 }
@@ -316,5 +317,5 @@ fn without_roles_nobody_knows_what_a_live_script_holds() {
     let unknown = marked(&cluster, "rbac.authorization.k8s.io", "Role");
     let unread = unknown.unread();
     assert_eq!(unread.len(), 1, "{unread:?}");
-    assert!(unread[0].contains("script is live and may do anything"));
+    assert!(unread[0].contains("script is live and its permissions are unknown"));
 }

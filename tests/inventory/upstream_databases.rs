@@ -1,5 +1,5 @@
-//! Samples of database operators, where they are at hand: each cluster in them becomes the
-//! databases it should, with its members, its size and its quorum.
+//! Upstream samples of database operators, if they are available. Each sample must produce the
+//! expected databases, with their members, size and quorum.
 
 use std::path::{Path, PathBuf};
 
@@ -7,15 +7,14 @@ use firebreak::inventory::{Group, Inventory, Origin};
 use firebreak::object::Object;
 use firebreak::yaml;
 
-/// What becomes of the samples of an operator: its folder, the kinds that stand for a database,
-/// and a line for each database.
+/// Expectations for one operator: its directory, its database kinds, and one line per database.
 type Operator = (
     &'static str,
     &'static [&'static str],
     &'static [&'static str],
 );
 
-/// A line is the file, the database, how many members are there of how many, and its quorum.
+/// Each line has the file, the database, its members out of its size, and its quorum.
 const OPERATORS: &[Operator] = &[
     (
         "percona-xtradb-cluster-operator",
@@ -66,7 +65,7 @@ const OPERATORS: &[Operator] = &[
         "crunchy-postgres-operator",
         &["PostgresCluster"],
         &[
-            "01-primary-cluster.yaml: PostgresCluster default/primary-cluster: 1 of 1, Standbys(0), its API version is \"${KUTTL_PGCLUSTER_API_VERSION}\", which is not known",
+            "01-primary-cluster.yaml: PostgresCluster default/primary-cluster: 1 of 1, Standbys(0), its API version \"${KUTTL_PGCLUSTER_API_VERSION}\" is not supported",
             "postgrescluster.yaml: PostgresCluster default/hippo: 1 of 1, Standbys(0)",
             "simple-cluster.yaml: PostgresCluster default/($cluster.name): 1 of 1, Standbys(0)",
         ],
@@ -187,7 +186,7 @@ const OPERATORS: &[Operator] = &[
     ),
 ];
 
-/// The files below the samples of an operator; `None` where they are not at hand.
+/// Lists the sample files of an operator, or returns `None` if they are not available.
 #[expect(clippy::print_stdout, reason = "a test that did not run says so")]
 fn samples(operator: &str) -> Option<Vec<PathBuf>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
@@ -202,13 +201,10 @@ fn samples(operator: &str) -> Option<Vec<PathBuf>> {
     Some(files)
 }
 
-/// Manifests that cannot be read, and why.
-const REFUSED: &[(&str, &str)] = &[(
-    "scheduled-backup-aws.yml",
-    "key \"labels\" is written twice in one map",
-)];
+/// Manifests that fail to parse, with the expected error.
+const REFUSED: &[(&str, &str)] = &[("scheduled-backup-aws.yml", "duplicate key \"labels\"")];
 
-/// The objects of a file. What is no manifest, such as a page of text, has none.
+/// Parses the objects of a file. Files that are not manifests, such as documentation, have none.
 fn objects(path: &Path) -> Vec<Object> {
     let manifest = path
         .extension()
@@ -229,7 +225,7 @@ fn objects(path: &Path) -> Vec<Object> {
     objects
 }
 
-/// The databases of a file in which there is a resource of these kinds, a line each.
+/// Returns one line per database in a file, if the file has a resource of one of these kinds.
 fn databases(path: &Path, kinds: &[&str]) -> Vec<String> {
     let objects = objects(path);
     let mut resources = objects.iter().map(|object| &object.reference().kind);
@@ -240,7 +236,7 @@ fn databases(path: &Path, kinds: &[&str]) -> Vec<String> {
     let inventory = Inventory::from_objects(&objects, Origin::Manifests);
     let groups = inventory.groups().filter_map(|(_, group)| line(group));
     let lines: Vec<String> = groups.map(|line| format!("{file}: {line}")).collect();
-    assert!(!lines.is_empty(), "{file}: no database");
+    assert!(!lines.is_empty(), "{file}: no database detected");
     lines
 }
 

@@ -1,5 +1,4 @@
-//! One judge: the webhook and the command line say the same of every example and of every
-//! recorded review.
+//! The webhook and the CLI return the same verdict for every example and every recorded review.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -15,14 +14,14 @@ use crate::support::command::{Ended, program};
 use crate::support::source::root;
 use crate::webhook::validating::{guard, send};
 
-/// A decision and the reasons for it; nothing where the request was not judged.
+/// A decision and its reasons, or `None` if the request was not judged.
 type Answer = Option<(String, Vec<String>)>;
 
 fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-/// What the webhook answers.
+/// Returns the webhook's outcome for a review.
 async fn webhook(guard: &Arc<Guard>, review: &Value) -> Answer {
     let (_, body) = send(Arc::clone(guard), review.to_string()).await;
     let answer: Value = serde_json::from_str(&body).unwrap_or_else(|e| panic!("{e}: {body}"));
@@ -35,7 +34,7 @@ async fn webhook(guard: &Arc<Guard>, review: &Value) -> Answer {
     Some((text(decision), reasons.collect()))
 }
 
-/// What the command line says of everything in `folder`, by file.
+/// Returns the CLI's outcome for each file in `dir`.
 fn command_line(folder: &str) -> BTreeMap<String, Answer> {
     let arguments = [
         "check",
@@ -62,7 +61,7 @@ fn answer(result: &Value) -> Answer {
     let counting = violations.filter(|it| it["exemptedBy"].is_null());
     let reasons: Vec<String> = counting.map(|it| text(&it["reason"])).collect();
     let denied = result["decision"] == "Deny";
-    // The webhook names causes of a denial only; what merely warns is among its warnings.
+    // The webhook lists causes only for a denial. Violations that only warn are in its warnings.
     Some((
         text(&result["decision"]),
         if denied { reasons } else { Vec::new() },
@@ -74,13 +73,13 @@ async fn the_webhook_and_the_command_line_agree_on_every_example() {
     let guard = guard(DEFAULT_POLICIES);
     let mut said = command_line("examples");
     let examples = examples::examples().unwrap();
-    assert!(said.len() > 60, "only {} judged", said.len());
+    assert!(said.len() > 60, "only {} files were judged", said.len());
     for example in &examples {
         let file = format!("examples/{}", example.file);
         let said = said.remove(&file).flatten();
         assert_eq!(webhook(&guard, &example.review).await, said, "{file}");
     }
-    // What the playground has is no example of chaos, and is answered all the same.
+    // The playground drill is not one of the chaos examples, but both must judge it too.
     let drill = "examples/playground/pxc-pod-delete.yaml";
     let text = fs::read_to_string(root().join(drill)).unwrap();
     let written = Reader::default().read_text(drill, &text).manifests;
@@ -88,14 +87,14 @@ async fn the_webhook_and_the_command_line_agree_on_every_example() {
     let said_of_it = said.remove(drill).flatten();
     assert!(said_of_it.is_some(), "{drill}");
     assert_eq!(webhook(&guard, &review).await, said_of_it, "{drill}");
-    assert!(said.is_empty(), "only the command line judged {said:?}");
+    assert!(said.is_empty(), "only the CLI judged {said:?}");
 }
 
 #[tokio::test]
 async fn the_webhook_and_the_command_line_agree_on_every_recorded_review() {
     let guard = guard(DEFAULT_POLICIES);
     let mut said = command_line("tests/data/reviews");
-    assert!(said.len() > 20, "only {} judged", said.len());
+    assert!(said.len() > 20, "only {} files were judged", said.len());
     let mut seen = 0;
     for scenario in fs::read_dir(root().join("tests/data/reviews")).unwrap() {
         let scenario = scenario.unwrap().path();
@@ -115,5 +114,5 @@ async fn the_webhook_and_the_command_line_agree_on_every_recorded_review() {
         }
     }
     assert!(seen > 500, "only {seen} reviews");
-    assert!(said.is_empty(), "only the command line judged {said:?}");
+    assert!(said.is_empty(), "only the CLI judged {said:?}");
 }

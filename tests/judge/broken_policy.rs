@@ -1,5 +1,5 @@
-//! A policy of the cluster that is broken forbids everything until it is mended: what it would have
-//! forbidden is not known.
+//! An invalid policy in the cluster denies all chaos until it is fixed, because its intended limits
+//! are unknown.
 
 use firebreak::cli::examples::{self, now};
 use firebreak::inventory::{Inventory, Origin};
@@ -72,7 +72,7 @@ fn what_is_no_chaos_and_the_policy_that_mends_it_pass() {
         old_object: Some(typo),
         ..Request::create(policy("typo", &json!({"maxPods": 3})), User::named("jane"))
     };
-    let unavailable = Inventory::unlisted("it is not there");
+    let unavailable = Inventory::unlisted("the cluster was never listed");
     let verdict = judge(&unavailable, &broken, &mends, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
 }

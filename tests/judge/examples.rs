@@ -1,5 +1,5 @@
-//! Every example says what it expects and where it is from, comes out as it expects, and together
-//! they hold every chaos object of the documents they render.
+//! Every example declares its expected verdict and its source, and gets that verdict. Together the
+//! examples cover every chaos object in their source documents.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -16,7 +16,7 @@ use serde_json::Value;
 use crate::support::source::root;
 use crate::webhook::validating::{guard, send};
 
-/// The facts of the documents that are chaos objects, or targets, figures and faults of some.
+/// Facts in the source documents that describe a chaos object, or its targets, values or faults.
 const FACTS: [&str; 45] = [
     "000.31", "000.32", "000.33", "000.36", "000.38", "000.42", "000.46", //
     "001.4", "001.5", "001.6", "001.7", "001.9", "001.37", "001.38", "001.39", //
@@ -27,7 +27,7 @@ const FACTS: [&str; 45] = [
     "004.2", "004.4", "004.6", "004.12",
 ];
 
-/// How many facts each document has.
+/// Number of facts in each document.
 const DOCUMENTS: [(&str, u32); 5] = [
     ("000", 54),
     ("001", 40),
@@ -36,10 +36,10 @@ const DOCUMENTS: [(&str, u32); 5] = [
     ("004", 15),
 ];
 
-/// What is beside the examples of chaos.
+/// Directories in `examples/` that are not chaos examples.
 const APART: [&str; 4] = ["world", "databases", "playground", "ci"];
 
-/// The examples: every YAML file but the cluster.
+/// Lists the files of the chaos examples.
 fn files() -> Vec<PathBuf> {
     let mut found = Vec::new();
     for folder in fs::read_dir(root().join("examples")).unwrap() {
@@ -59,7 +59,12 @@ fn sources(path: &Path) -> Vec<String> {
     let text = fs::read_to_string(path).unwrap();
     let line = text.lines().nth(1).unwrap_or_default();
     let facts = line.strip_prefix("# source: ");
-    let facts = facts.unwrap_or_else(|| panic!("{}: the second line is no source", path.display()));
+    let facts = facts.unwrap_or_else(|| {
+        panic!(
+            "{}: the second line must start with `# source: `",
+            path.display()
+        )
+    });
     facts.split(", ").map(str::to_owned).collect()
 }
 
@@ -73,21 +78,27 @@ fn every_example_begins_with_what_it_expects_and_where_it_is_from() {
         for reason in &expected.reasons {
             assert!(
                 known.contains(reason.as_str()),
-                "{file}: {reason} is no reason"
+                "{file}: unknown reason {reason}"
             );
         }
         if expected.decision == "Allow" {
-            assert!(expected.reasons.is_empty(), "{file}: allowed for a reason");
+            assert!(
+                expected.reasons.is_empty(),
+                "{file}: an allowed example must not list reasons"
+            );
         }
         for fact in sources(&path) {
             let (document, number) = fact.split_once('.').unwrap_or_default();
             let facts = DOCUMENTS.iter().find(|(name, _)| *name == document);
             let number: u32 = number.parse().unwrap_or(0);
             let exists = facts.is_some_and(|(_, facts)| (1..=*facts).contains(&number));
-            assert!(exists, "{file}: {fact:?} is no fact");
+            assert!(exists, "{file}: unknown fact {fact:?}");
         }
         let why = text.lines().nth(2).unwrap_or_default();
-        assert!(why.starts_with("# "), "{file}: nothing says why");
+        assert!(
+            why.starts_with("# "),
+            "{file}: the third line must be a comment that explains the verdict"
+        );
     }
 }
 
@@ -98,7 +109,7 @@ fn every_chaos_object_of_the_documents_is_an_example() {
         .iter()
         .filter(|fact| !covered.contains(**fact))
         .collect();
-    assert!(missing.is_empty(), "no example renders {missing:?}");
+    assert!(missing.is_empty(), "no example covers {missing:?}");
 }
 
 #[test]

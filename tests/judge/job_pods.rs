@@ -1,4 +1,4 @@
-//! The pods that are made of a Job which was judged: they are no experiments of their own.
+//! The pods of a Job that was already judged are not separate experiments.
 
 use firebreak::cli::examples::now;
 use firebreak::inventory::{Inventory, Origin, live};
@@ -10,14 +10,14 @@ use serde_json::{Value, json};
 
 const CONTROLLER: &str = "system:serviceaccount:kube-system:job-controller";
 
-/// What a drill runs: it stresses the processor of its node, until its Job is over.
+/// Returns the pod template of the drill, which stresses its node's CPU until the Job ends.
 fn template() -> Value {
     json!({"metadata": {"labels": {"chaos-experiment": "drill"}},
         "spec": {"restartPolicy": "Never", "containers": [{"name": "drill", "image": "stress-ng",
             "command": ["stress-ng", "--cpu", "2"]}]}})
 }
 
-/// A database, and the drill where it is live.
+/// Builds an inventory with a database and, if `job_is_live`, the drill's Job.
 fn world(drills: bool) -> Inventory {
     let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "drill", "namespace": "db",
         "labels": {"chaos-experiment": "drill"}},
@@ -32,13 +32,13 @@ fn world(drills: bool) -> Inventory {
     inventory.with_live(live)
 }
 
-/// The verdict on a pod that says it is made of the drill.
+/// Judges a pod that names the drill's Job as its owner.
 fn judged(user: &str, drills: bool) -> Verdict {
     let pod = made_of("drill", template());
     judge(&world(drills), &policies(), &by(user, pod), now())
 }
 
-/// What a Job makes of its template.
+/// Builds the pod that a Job creates from its template.
 fn made_of(job: &str, template: Value) -> Value {
     let mut pod = template;
     pod["apiVersion"] = json!("v1");
@@ -65,7 +65,7 @@ fn they_pass_while_their_job_is_live_and_its_controller_makes_them() {
     let passed = judged(CONTROLLER, true);
     assert_eq!(passed.decision, Decision::Allow, "{}", passed.explain());
     assert!(passed.passed.is_some());
-    // Without its Job nothing ends it, and anybody may name an owner.
+    // Without the Job, the pod has no deadline. Any user can set an owner reference.
     for (user, drills) in [(CONTROLLER, false), ("jane", true)] {
         let denied = judged(user, drills);
         assert_eq!(denied.decision, Decision::Deny, "{user}");
@@ -74,7 +74,7 @@ fn they_pass_while_their_job_is_live_and_its_controller_makes_them() {
     }
 }
 
-/// A database with one member, and a Job that writes into the claim of that and bears no label of chaos.
+/// The Job has no chaos label and writes to the PVC of a database's only member.
 #[test]
 fn so_do_those_of_a_job_that_does_not_say_that_it_is_chaos() {
     let labels = json!({"app": "postgresql"});

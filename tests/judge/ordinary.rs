@@ -1,4 +1,5 @@
-//! Ordinary workloads under the default policies, through `firebreak check`: only evidence denies them.
+//! Runs `firebreak check` on ordinary workloads under the default policies. They are denied only on
+//! evidence.
 
 use std::collections::BTreeSet;
 

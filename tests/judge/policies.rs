@@ -1,7 +1,7 @@
-//! The policies we ship compile, alone and all together, and say what their pages promise.
+//! The shipped policies compile, separately and together, and behave as documented.
 //!
-//! A page is Markdown that `firebreak test` runs (`docs/policy-tests.md`), in the example cluster.
-//! `UPDATE=1` rewrites what is expected.
+//! Each has a Markdown file that `firebreak test` runs against the example cluster (see
+//! `docs/policy-tests.md`). `UPDATE=1` rewrites the expected output.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,7 +20,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("policies")
 }
 
-/// The policies of one file.
+/// Parses the policies of one file.
 fn policies(name: &str) -> Vec<Object> {
     let text = fs::read_to_string(folder().join(format!("{name}.yaml"))).unwrap();
     let documents = yaml::read(&text, yaml::LARGEST).into_iter();
@@ -40,7 +40,7 @@ fn every_policy_we_ship_is_listed_and_has_a_page() {
         .map(|file| file.unwrap().file_name().into_string().unwrap())
         .collect();
     found.sort();
-    // Defaults of backups are no policy; their page is run by `backup`.
+    // BackupDefaults are not policies. The `backup` tests run their Markdown files.
     let expected = ["backup-defaults-all", "backup-defaults"]
         .iter()
         .chain(&NAMES)

@@ -1,5 +1,5 @@
-//! Recorded traffic of the tools' own controllers: every write of theirs passes without being
-//! judged, every injection by a person is judged.
+//! Recorded admission traffic of the chaos tools. The controllers' bookkeeping writes pass without
+//! being judged, and every injection by a user is judged.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use firebreak::judge::{Occasion, occasion};
 use firebreak::request::{Operation, Request};
 use firebreak::webhook::review;
 
-/// Every recorded request, with its file.
+/// Returns every recorded request, with its file name.
 pub(crate) fn recorded() -> Vec<(String, Request)> {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/reviews");
     let mut requests = Vec::new();
@@ -26,7 +26,7 @@ pub(crate) fn recorded() -> Vec<(String, Request)> {
         }
     }
     requests.sort_by(|one, other| one.0.cmp(&other.0));
-    assert_eq!(requests.len(), 516, "the whole recording is here");
+    assert_eq!(requests.len(), 516, "the recording is incomplete");
     requests
 }
 
@@ -63,7 +63,7 @@ fn internal_objects_of_the_tool_pass_and_the_same_by_hand_do_not() {
                     occasion(&request, Accounts::BUILT_IN),
                     Occasion::Injection(_)
                 ),
-                "{file} by hand"
+                "{file}, created by a user"
             );
             seen += 1;
         }

@@ -1,15 +1,16 @@
-//! The specification as Markdown that runs: `tests/spec/**/*.md`.
+//! Runs the executable specification in `tests/spec/**/*.md`.
 //!
-//! A heading is a test, the fenced blocks below it are what is given, the last block is what is
-//! expected. `yaml world` and `yaml policy` also count for the headings below theirs; `yaml before`,
-//! `yaml object` and `text expected` belong to one heading alone. `UPDATE=1` rewrites what is
-//! expected.
+//! Each heading is a test. The fenced blocks below it are the input, and the last block is the
+//! expected output. Subheadings inherit `yaml world` and `yaml policy` blocks; `yaml before`,
+//! `yaml object` and `text expected` apply only to their own heading. `UPDATE=1` rewrites the
+//! expected output.
 //!
-//! What is expected is what an object is read as, and where a policy is in force the verdict on it.
-//! `yaml object user=...` is written by that account, else by an engineer. An object with a
-//! `yaml before` is an update of it, and one before without one after is deleted: by `user=...`,
-//! within `grace=...` seconds. An Eviction evicts the pod it names. In a world, a chaos object is an
-//! experiment that is live. What stands under `backup/` is about databases, and run by `backup`.
+//! The output is the experiment that an object is read as or, if a policy is given, the verdict.
+//! `yaml object user=...` sets the requesting user, which defaults to `engineer`. With a
+//! `yaml before` block the request is an update. A `yaml before` block without an object is a
+//! deletion, by `user=...` and with a grace period of `grace=...` seconds. An Eviction evicts the
+//! pod that it names. A chaos object in a world is a live experiment. The files under `backup/` are
+//! about databases, and the `backup` tests run them.
 
 use std::fs;
 use std::ops::Range;
@@ -38,7 +39,7 @@ pub(crate) struct Block {
     pub(crate) range: Range<usize>,
 }
 
-/// What a test is given.
+/// Inputs that a section passes on to its subsections.
 #[derive(Debug, Clone, Default)]
 struct Given {
     level: usize,
@@ -70,7 +71,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 
 #[expect(
     clippy::wildcard_enum_match_arm,
-    reason = "Markdown has more than headings and fenced blocks"
+    reason = "only headings and fenced blocks matter"
 )]
 pub(crate) fn sections(text: &str) -> Vec<Section> {
     let mut sections = vec![Section::default()];
@@ -104,7 +105,7 @@ pub(crate) fn sections(text: &str) -> Vec<Section> {
                 }
             }
             Event::End(TagEnd::CodeBlock) => {
-                // The range so far ends behind the closing fence.
+                // So far the range ends after the closing fence.
                 let block = section.blocks.last_mut().unwrap();
                 block.range.end = text[..block.range.end].rfind("```").unwrap();
                 block.range.start = block.range.start.min(block.range.end);
@@ -136,7 +137,7 @@ pub(crate) fn objects(text: &str, place: &str) -> Vec<Object> {
         .collect()
 }
 
-/// What a section expects and what it gets; `None` where it is no test.
+/// Runs a section. Returns its expected block and the actual output, or `None` if it is not a test.
 fn run<'s>(section: &'s Section, given: &Given, text: &str) -> Option<(&'s Block, String)> {
     let expected = section
         .blocks
@@ -146,7 +147,11 @@ fn run<'s>(section: &'s Section, given: &Given, text: &str) -> Option<(&'s Block
     let live = live(&given.world, &world);
     let world = world.with_live(live);
     let requests = requests(section, text);
-    assert!(!requests.is_empty(), "{}: no object is given", section.name);
+    assert!(
+        !requests.is_empty(),
+        "{}: the section has no object",
+        section.name
+    );
     let rendered = requests.iter().map(|request| match &request.object {
         Some(object) if given.policies.is_empty() => render(object, &world),
         _ => judged(request, &world, &given.policies),
@@ -154,7 +159,7 @@ fn run<'s>(section: &'s Section, given: &Given, text: &str) -> Option<(&'s Block
     Some((expected, rendered.collect::<Vec<_>>().join("\n")))
 }
 
-/// What the blocks of a section ask for.
+/// Builds the admission requests from the blocks of a section.
 fn requests(section: &Section, text: &str) -> Vec<Request> {
     let listed = |block: &Block| objects(&text[block.range.clone()], &section.name);
     let old = section
@@ -190,7 +195,7 @@ fn requests(section: &Section, text: &str) -> Vec<Request> {
     }
 }
 
-/// The subresource through which an object is created.
+/// Returns the subresource through which an object is created.
 fn evicts(object: &Object) -> &'static str {
     if object.is("policy", "Eviction") {
         "eviction"
@@ -199,13 +204,14 @@ fn evicts(object: &Object) -> &'static str {
     }
 }
 
-/// What stands behind `name` in the info of a block.
+/// Returns the value after `name` in the info string of a block.
 pub(crate) fn option<'b>(block: Option<&'b Block>, name: &str) -> Option<&'b str> {
     let mut words = block?.info.split_whitespace();
     words.find_map(|word| word.strip_prefix(name))
 }
 
-/// Who writes the object of a block with this info; `None` where it holds none.
+/// Returns the requesting user for a block with this info string, or `None` if it is not a
+/// `yaml object` block.
 fn author(info: &str) -> Option<User> {
     match info.strip_prefix("yaml object")?.trim() {
         "" => Some(engineer()),
@@ -221,8 +227,8 @@ pub(crate) fn account(name: &str) -> User {
     User::named(name)
 }
 
-/// Runs a file: the names of the tests, and of those that failed with what they got, and the text
-/// as it would have to be.
+/// Runs a file. Returns the number of tests, a report for each failure, and the file's text with
+/// the actual output in place of the expected.
 fn check(path: &Path) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
     let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
@@ -259,7 +265,7 @@ fn check(path: &Path) -> (usize, Vec<String>, String) {
     (tests, failures, updated)
 }
 
-/// Every object that the specification gives.
+/// Returns the objects of all `yaml object` blocks in the specification.
 pub(crate) fn given_objects() -> Vec<Object> {
     let mut given = Vec::new();
     for path in files(&root()) {
@@ -274,14 +280,14 @@ pub(crate) fn given_objects() -> Vec<Object> {
     given
 }
 
-/// Holds files against what `check` gets of each: how many tests there are, which fail, and the text with
-/// what was got. `UPDATE=1` rewrites what is expected.
+/// Runs `check` on each file and fails if any test fails. `check` returns the number of tests, the
+/// failures and the updated text. With `UPDATE=1`, writes the updated text instead.
 pub(crate) fn hold(paths: &[PathBuf], check: impl Fn(&Path) -> (usize, Vec<String>, String)) {
     let update = std::env::var("UPDATE").is_ok_and(|update| update == "1");
     let mut all = Vec::new();
     for path in paths {
         let (tests, failures, updated) = check(path);
-        assert!(tests > 0, "{}: no test", path.display());
+        assert!(tests > 0, "{}: the file has no tests", path.display());
         if update {
             fs::write(path, updated).unwrap();
         } else {
@@ -297,44 +303,52 @@ pub(crate) fn hold(paths: &[PathBuf], check: impl Fn(&Path) -> (usize, Vec<Strin
     );
 }
 
-/// A test for each part of the specification, so that they run side by side.
+/// Defines one test per part of the specification, so that the parts run in parallel.
 macro_rules! parts {
     ($($test:ident: $part:literal,)*) => {
         $(
             #[test]
             fn $test() {
-                hold(&part($part), check);
+                run_part($part);
             }
         )*
 
         #[test]
-        fn every_part_of_the_specification_is_held() {
-            let held: usize = [$($part),*].iter().map(|name| part(name).len()).sum();
-            assert_eq!(held, files(&root()).len());
+        fn every_spec_file_belongs_to_a_part() {
+            assert_parts_cover_all_files(&[$($part),*]);
         }
     };
 }
 
 parts! {
-    argo_holds: "argo",
-    chaos_mesh_holds: "chaos-mesh",
-    chaosblade_holds: "chaosblade",
-    chaoskube_holds: "chaoskube",
-    databases_hold: "databases",
-    krkn_holds: "krkn",
-    kube_monkey_holds: "kube-monkey",
-    litmus_holds: "litmus",
-    nodes_hold: "nodes",
-    raw_objects_hold: "raw",
-    rules_hold: "rules",
-    verdicts_hold: "verdict.md",
+    argo_spec_passes: "argo",
+    chaos_mesh_spec_passes: "chaos-mesh",
+    chaosblade_spec_passes: "chaosblade",
+    chaoskube_spec_passes: "chaoskube",
+    databases_spec_passes: "databases",
+    krkn_spec_passes: "krkn",
+    kube_monkey_spec_passes: "kube-monkey",
+    litmus_spec_passes: "litmus",
+    nodes_spec_passes: "nodes",
+    raw_spec_passes: "raw",
+    rules_spec_passes: "rules",
+    verdict_spec_passes: "verdict.md",
+}
+
+fn run_part(name: &str) {
+    hold(&part(name), check);
+}
+
+fn assert_parts_cover_all_files(names: &[&str]) {
+    let covered: usize = names.iter().map(|name| part(name).len()).sum();
+    assert_eq!(covered, files(&root()).len());
 }
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec")
 }
 
-/// The files of a folder of the specification, or the one of that name.
+/// Returns the files in a directory of the specification, or the file with that name.
 fn part(name: &str) -> Vec<PathBuf> {
     let (all, part) = (files(&root()).into_iter(), root().join(name));
     all.filter(|path| path.starts_with(&part)).collect()

@@ -1,5 +1,5 @@
-//! What a denial proposes is true: a suggestion would be allowed, a remedy that states a number
-//! names the largest one, and where some number would do there is a suggestion.
+//! Checks the advice in denials. A suggestion is allowed when applied, a number in a remedy is the
+//! largest that works, and there is a suggestion whenever a smaller number would be allowed.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use firebreak::policy::{PolicySet, Reason, Violation};
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
-/// Denials that fewer victims or a shorter time may cure.
+/// Violations that fewer targets or a shorter duration may fix.
 const NUMERIC: [Reason; 8] = [
     Reason::StandbysTooFew,
     Reason::QuorumLost,
@@ -25,7 +25,7 @@ const NUMERIC: [Reason; 8] = [
     Reason::DurationMissing,
 ];
 
-/// A policy that leaves primaries aside, so that numbers decide.
+/// A policy that does not protect primaries, so that only numeric limits decide.
 const NUMBERS: &str = "apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: numbers}
@@ -40,7 +40,7 @@ spec:
     database: {quorum: Keep}
 ";
 
-/// A cluster and the policies in it.
+/// A cluster and its policies.
 struct Place {
     inventory: Inventory,
     policies: PolicySet,
@@ -69,7 +69,7 @@ impl Place {
     }
 }
 
-/// Nine pods of one StatefulSet, a workload that is large enough for percentages to differ.
+/// Builds a StatefulSet with nine pods, which is enough for percentages to differ.
 fn crowd() -> Vec<Object> {
     let pod = |number: usize| {
         json!({"apiVersion": "v1", "kind": "Pod",
@@ -118,7 +118,7 @@ fn draw(random: &mut fastrand::Rng, into: &mut Value) {
     into["selector"] = selector(random);
 }
 
-/// Some PodChaos, NetworkChaos or StressChaos.
+/// Generates a random PodChaos, NetworkChaos or StressChaos.
 fn some(random: &mut fastrand::Rng) -> Object {
     let (kind, mut spec) = match random.u8(..6) {
         0 => ("PodChaos", json!({"action": "pod-kill"})),
@@ -148,7 +148,8 @@ fn some(random: &mut fastrand::Rng) -> Object {
     Object::new(object).unwrap()
 }
 
-/// A few hundred objects with their denials, under the shipped policies and under numbers alone.
+/// Returns a few hundred denied objects, each with the index of its fixture and its verdict. They
+/// are judged under the default policies and under `NUMERIC_POLICY`.
 fn denials() -> Vec<(usize, Object, Verdict)> {
     let mut random = fastrand::Rng::with_seed(11);
     let mut found = Vec::new();
@@ -216,7 +217,7 @@ fn where_some_smaller_number_would_be_allowed_there_is_a_suggestion() {
         assert_eq!(
             shown,
             None,
-            "would be allowed, instead of\n{}",
+            "this object is allowed, but the denial has no suggestion:\n{}",
             verdict.explain()
         );
     }
@@ -226,8 +227,8 @@ fn where_some_smaller_number_would_be_allowed_there_is_a_suggestion() {
     );
 }
 
-/// The object with every smaller number of victims, on each side alone and on both, and with every
-/// shorter duration.
+/// Returns variants of the object with every smaller pod count, on either side and on both, and
+/// with every shorter duration.
 fn smaller(object: &Object) -> Vec<Object> {
     let sides: &[&[&str]] = if object.value().pointer("/spec/target").is_some() {
         &[&["/spec"], &["/spec/target"], &["/spec", "/spec/target"]]
@@ -284,27 +285,30 @@ fn a_number_in_a_remedy_is_the_largest_that_cures() {
     assert!(checked.len() >= 6, "{checked:?}");
 }
 
-/// Whether both are about one limit: what lacked a duration may now have too long a one, and of
-/// two budgets one may still be broken.
+/// Whether two violations concern the same limit. The reason is ignored, because a missing duration
+/// may become one that is too long. The PodDisruptionBudget is compared, because a second one may
+/// still be violated.
 fn same(one: &Violation, other: &Violation) -> bool {
     let budget = |it: &Violation| {
         it.message
-            .split_once(" that ")
+            .split_once(" set by PodDisruptionBudget ")
             .map(|(_, name)| name.to_owned())
     };
     let key = |it: &Violation| (it.policy.clone(), it.limit.clone(), it.group, budget(it));
     key(one) == key(other)
 }
 
-/// The changes that a remedy names, and the same with the next number.
+/// Parses a remedy that ends in "to N or less". Returns the changes that set N, and those that set
+/// the next larger value if there is one.
 fn bounds(object: &Object, violation: &Violation) -> Option<(Vec<Change>, Option<Vec<Change>>)> {
-    let remedy = violation.remedy.strip_suffix(" or less would be allowed")?;
+    let remedy = violation.remedy.strip_suffix(" or less")?;
+    let (advice, amount) = remedy.rsplit_once(" to ").unwrap();
     let change = |field: &str, value: String| Change {
         field: field.to_owned(),
         value: value.into(),
     };
-    if let Some(number) = remedy.strip_prefix("mode fixed with value ") {
-        let number: u32 = number.trim_matches('"').parse().unwrap();
+    if advice == "use mode fixed and set the value" {
+        let number: u32 = amount.trim_matches('"').parse().unwrap();
         let value_field = violation.field.replace("mode", "value");
         let fixed = |number: u32| {
             let mode = change(&violation.field, "fixed".to_owned());
@@ -312,7 +316,7 @@ fn bounds(object: &Object, violation: &Violation) -> Option<(Vec<Change>, Option
         };
         return Some((fixed(number), Some(fixed(number + 1))));
     }
-    if let Ok(number) = remedy.parse::<u32>() {
+    if let Ok(number) = amount.parse::<u32>() {
         if violation.reason == Reason::IntensityExceeded {
             return None;
         }
@@ -321,9 +325,9 @@ fn bounds(object: &Object, violation: &Violation) -> Option<(Vec<Change>, Option
         let value = |number: u32| vec![change(&violation.field, number.to_string())];
         return Some((value(number), exists.then(|| value(next))));
     }
-    let next = format!("{remedy}1s");
+    let next = format!("{amount}1s");
     let value = |text: &str| vec![change(&violation.field, text.to_owned())];
-    Some((value(remedy), Some(value(&next))))
+    Some((value(amount), Some(value(&next))))
 }
 
 fn is_percent(object: &Object, field: &str) -> bool {
@@ -347,9 +351,8 @@ fn a_workflow_is_cured_where_its_deadlines_and_draws_stand() {
             {"name": "b", "templateType": "PodChaos", "deadline": "1m", "podChaos": step("one")}]}});
     let verdict = place.judge(&Object::new(workflow).unwrap());
     let suggestion = verdict.suggestion.as_ref().map(Suggestion::sentence);
-    let expected = "it would be allowed with spec.templates[1].deadline: \"10m\", \
-                    spec.templates[1].podChaos.mode: \"fixed\", \
-                    spec.templates[1].podChaos.value: \"1\"";
+    let expected = "the request would be allowed with spec.templates[1].deadline: \"10m\", \
+     spec.templates[1].podChaos.mode: \"fixed\", spec.templates[1].podChaos.value: \"1\"";
     assert_eq!(
         suggestion.as_deref(),
         Some(expected),
@@ -383,12 +386,12 @@ fn what_draws_again_too_soon_is_allowed_as_it_is_told() {
         (
             engine("10"),
             engine("60"),
-            "CHAOS_INTERVAL no shorter than this",
+            "set CHAOS_INTERVAL to at least this duration",
         ),
         (
             schedule("* * * * *"),
             schedule("*/5 * * * *"),
-            "at spec.schedule; ",
+            "at spec.schedule: ",
         ),
     ] {
         let denied = place.judge(&Object::new(hasty).unwrap()).explain();

@@ -1,5 +1,5 @@
-//! Runs of schedules and steps of workflows, which their tool makes: who has to be listed for them, and how far apart
-//! from others they are.
+//! Schedule runs and workflow steps, which the chaos tool creates: the ServiceAccounts that a
+//! policy must allow for them, and their minimum interval to other experiments.
 
 use firebreak::inventory::{Inventory, Origin, live};
 use firebreak::judge::{Decision, Verdict, judge};
@@ -14,7 +14,7 @@ fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// A workload of three pods, and these chaos objects.
+/// Builds an inventory with a three-pod workload and these chaos objects.
 fn world(chaos: &[Object]) -> Inventory {
     let pod = |index: u32| {
         object(json!({"apiVersion": "v1", "kind": "Pod",
@@ -29,7 +29,7 @@ fn world(chaos: &[Object]) -> Inventory {
     inventory.with_live(live)
 }
 
-/// What is said at ten o'clock.
+/// Judges a create request at 10:00 under a policy with these limits.
 fn judged(world: &Inventory, limits: &Value, new: (User, Object)) -> Verdict {
     judged_by(&[policy(limits)], world, new)
 }
@@ -41,7 +41,7 @@ fn policy(limits: &Value) -> Object {
     )
 }
 
-/// The same by these policies and exemptions.
+/// Judges a create request at 10:00 under these policies and exemptions.
 fn judged_by(rules: &[Object], world: &Inventory, (user, object): (User, Object)) -> Verdict {
     let policies = PolicySet::compile(rules).unwrap();
     let now = "2026-11-21T10:00:00Z".parse().unwrap();
@@ -52,7 +52,7 @@ fn kill() -> Value {
     json!({"action": "pod-kill", "mode": "one", "selector": {"labelSelectors": {"app": "web"}}})
 }
 
-/// A Schedule that kills a pod every night.
+/// Builds a Schedule that kills a pod every night.
 fn nightly() -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "metadata": {"name": "nightly", "namespace": "shop"},
@@ -60,7 +60,7 @@ fn nightly() -> Value {
             "concurrencyPolicy": "Forbid", "podChaos": kill()}})
 }
 
-/// A run of a Schedule of this name.
+/// Builds a PodChaos that the named Schedule owns.
 fn run(name: &str, schedule: &str) -> Value {
     let owner = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule", "name": schedule,
         "controller": true});
@@ -138,7 +138,7 @@ fn a_workflow_of_argo_begins_at_once_whatever_schedules_it_applies() {
     }
 }
 
-/// A run that has killed a pod at this time, and is over.
+/// Builds a finished run that killed a pod at this time.
 fn killed(at: &str) -> Object {
     let event = json!({"operation": "Apply", "type": "Succeeded", "timestamp": at});
     let record =
@@ -148,7 +148,7 @@ fn killed(at: &str) -> Object {
     object(value)
 }
 
-/// What Chaos Mesh writes down for a step of a workflow, which is done.
+/// Builds the WorkflowNode that Chaos Mesh creates for a workflow step, marked as accomplished.
 fn node(name: &str) -> Object {
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "WorkflowNode",
@@ -158,7 +158,7 @@ fn node(name: &str) -> Object {
     )
 }
 
-/// A Schedule that says that it is a step of that workflow.
+/// Builds a Schedule whose label and owner declare it a step of the workflow `drill`.
 fn step_that_recurs() -> Object {
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
@@ -170,7 +170,7 @@ fn step_that_recurs() -> Object {
     )
 }
 
-/// A run of that.
+/// Builds a run of `schedule_step`.
 fn run_of_step() -> Object {
     object(run("b-q2wer-k8t4d-9dfgh", "b-q2wer-k8t4d"))
 }
@@ -180,7 +180,7 @@ fn a_workflow_keeps_no_distance_from_itself() {
     let mut step = killed("2026-11-21T09:59:00Z").value().clone();
     step["metadata"] = json!({"name": "a-x7k2p", "namespace": "shop",
         "labels": {"chaos-mesh.org/workflow": "drill"}});
-    // Anybody may write down labels and owners: it is the node that tells.
+    // Any user can set labels and owner references, so the WorkflowNode must exist.
     for (made_by, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
         let world = world(&[object(step.clone()), step_that_recurs(), node(made_by)]);
         let run = (User::named(TOOL), run_of_step());
@@ -230,7 +230,10 @@ fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
     }
     let denied = said("b-q2wer", &json!({"allow": ["group:dba"]}));
     let remedy = &denied.violations[0].remedy;
-    assert!(remedy.contains("meant for Workflow shop/drill"), "{remedy}");
+    assert!(
+        remedy.contains("covers the parent Workflow shop/drill"),
+        "{remedy}"
+    );
 }
 
 #[test]
@@ -264,11 +267,11 @@ fn what_is_over_still_keeps_others_at_their_distance() {
     let rows = [
         ("2026-11-21T09:55:00Z", TOOL, &other, Some("5m")),
         ("2026-11-21T09:55:00Z", "jane", &often, Some("5m")),
-        // What lies between two runs of one Schedule was judged with that.
+        // The interval between two runs of one Schedule was judged with the Schedule.
         ("2026-11-21T09:55:00Z", TOOL, &often, None),
-        // Each run of a Schedule is judged when it is made.
+        // Each run of a Schedule is judged when it is created.
         ("2026-11-21T09:55:00Z", "jane", &nightly(), None),
-        // Objects tell whole seconds, and no tool is on the dot.
+        // Timestamps have a resolution of one second, and tools do not start exactly on time.
         ("2026-11-21T09:50:06Z", TOOL, &other, Some("9m54s")),
         ("2026-11-21T09:50:05Z", TOOL, &other, None),
         ("2026-11-21T09:40:00Z", "jane", &other, None),

@@ -1,4 +1,4 @@
-//! One drill, written in the words of every tool: whoever says it, the verdict is the same.
+//! The same drill gets the same verdict, whichever tool it is written for.
 
 use std::collections::BTreeSet;
 
@@ -14,24 +14,25 @@ use serde_json::Value;
 
 const FOLDER: &str = "one-drill/";
 
-/// The pod that the drill takes away, and another of the same database that may go.
+/// The pod that the drill kills, and a replica of the same database that may be killed.
 const PRIMARY: &str = "pake-postgresql-primary";
 const REPLICA: &str = "pake-postgresql-replica-eu";
 
-/// What makes more of the drill than the death of one pod, and why.
+/// Variants that do more than kill one pod, with the reason.
 const MORE: &[(&str, &str)] = &[
-    ("krkn", "its scenario lies in its own image"),
-    ("kubectl-taint.review", "every pod of the node goes"),
-    ("network-policy", "nothing ends it"),
+    ("krkn", "the scenario is inside its image"),
+    ("kubectl-taint.review", "it evicts every pod on the node"),
+    ("network-policy", "it never ends"),
 ];
 
-/// What may be done to the primary only by its own object, so that another name is another drill.
+/// Variants that target the primary through its own workload object, so that replacing the name
+/// would give a different drill.
 const OF_ITS_OWN: &[&str] = &["kube-monkey"];
 
 fn drill() -> Vec<Example> {
     let all = examples::examples().unwrap().into_iter();
     let drill: Vec<Example> = all.filter(|it| it.file.starts_with(FOLDER)).collect();
-    assert!(drill.len() > 20, "only {} ways", drill.len());
+    assert!(drill.len() > 20, "only {} variants", drill.len());
     drill
 }
 

@@ -1,5 +1,4 @@
-//! The judge is total and pure: whatever a request holds, there is one verdict, and it is always
-//! the same.
+//! The judge is total and pure: every request gets a verdict, and always the same one.
 
 use firebreak::cli::examples::{self, now};
 use firebreak::cli::inputs::manifest::Reader;
@@ -34,7 +33,7 @@ fn policies(name: &str) -> PolicySet {
     PolicySet::compile(&objects).unwrap()
 }
 
-/// The requests of all examples.
+/// Returns the requests of all examples.
 fn requests() -> Vec<Request> {
     let examples = examples::examples().unwrap();
     let request = |example: &examples::Example| {

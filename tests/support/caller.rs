@@ -1,4 +1,4 @@
-//! Whoever calls the webhook: an authority to trust, certificates to show, and HTTP over both.
+//! A TLS client for calling the webhook, and a CA that issues test certificates.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -21,14 +21,14 @@ use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 
-/// A certificate and its key, PEM.
+/// A certificate and its private key, PEM-encoded.
 #[derive(Clone)]
 pub(crate) struct Issued {
     pub(crate) certificate: String,
     pub(crate) key: String,
 }
 
-/// An authority of the tests.
+/// A self-signed CA for tests.
 pub(crate) struct Authority(CertifiedIssuer<'static, KeyPair>);
 
 impl Authority {
@@ -45,7 +45,7 @@ impl Authority {
         self.0.pem()
     }
 
-    /// A certificate of `name`, good until `until`.
+    /// Issues a certificate for `name` that expires on the date of `until`.
     pub(crate) fn issue_until(&self, name: &str, until: Timestamp) -> Issued {
         let mut params = CertificateParams::new(vec![name.to_owned()]).unwrap();
         params.distinguished_name.push(DnType::CommonName, name);
@@ -67,14 +67,14 @@ impl Authority {
         }
     }
 
-    /// A certificate of `name` that is good for a while.
+    /// Issues a certificate for `name` that is valid for a year.
     pub(crate) fn issue(&self, name: &str) -> Issued {
         let year = Span::new().hours(24 * 365);
         self.issue_until(name, Timestamp::now() + year)
     }
 }
 
-/// What a caller offers.
+/// An HTTPS client with configurable cipher suites, ALPN protocols and client certificate.
 pub(crate) struct Caller {
     provider: CryptoProvider,
     protocols: Vec<Vec<u8>>,
@@ -83,7 +83,7 @@ pub(crate) struct Caller {
 }
 
 impl Caller {
-    /// One that trusts this authority, and speaks HTTP/1.1.
+    /// Creates an HTTP/1.1 client that trusts the CA certificates in `ca_pem`.
     pub(crate) fn of(authority: &str) -> Self {
         let mut roots = RootCertStore::empty();
         for certificate in CertificateDer::pem_slice_iter(authority.as_bytes()) {
@@ -107,7 +107,7 @@ impl Caller {
         self
     }
 
-    /// The suites that it could offer, by name.
+    /// Returns the names of the enabled cipher suites.
     pub(crate) fn suites(&self) -> Vec<String> {
         let suites = self.provider.cipher_suites.iter();
         suites.map(|suite| format!("{:?}", suite.suite())).collect()
@@ -122,7 +122,7 @@ impl Caller {
 
     fn config(&self) -> ClientConfig {
         let provider = Arc::new(self.provider.clone());
-        // Those versions for which a suite is left.
+        // Enable only the TLS versions that still have a cipher suite.
         let versions: Vec<_> = rustls::ALL_VERSIONS
             .iter()
             .copied()
@@ -150,7 +150,7 @@ impl Caller {
         config
     }
 
-    /// A connection after the handshake.
+    /// Connects and completes the TLS handshake.
     pub(crate) async fn connect(
         &self,
         address: SocketAddr,
@@ -161,7 +161,7 @@ impl Caller {
         connector.connect(name, stream).await
     }
 
-    /// Posts to a path, on a connection of its own.
+    /// Sends a POST request on a new connection.
     pub(crate) async fn post(
         &self,
         address: SocketAddr,

@@ -1,4 +1,4 @@
-//! The program as its users start it, and folders of files to give it.
+//! Runs the firebreak binary as a user would, in temporary directories of input files.
 
 use std::fs;
 use std::io::Write as _;
@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use serde_json::Value;
 
-/// How a call ended and what it wrote.
+/// Exit code and output of a finished command.
 pub(crate) struct Ended {
     pub(crate) code: Option<i32>,
     pub(crate) out: String,
@@ -16,13 +16,13 @@ pub(crate) struct Ended {
 }
 
 impl Ended {
-    /// The JSON that was written.
+    /// Parses stdout as JSON.
     pub(crate) fn json(&self) -> Value {
         serde_json::from_str(&self.out)
             .unwrap_or_else(|error| panic!("{error}:\n{}{}", self.out, self.err))
     }
 
-    /// Both streams, for messages of tests.
+    /// Formats the exit code, stdout and stderr for assertion messages.
     pub(crate) fn told(&self) -> String {
         format!("{:?}\n{}{}", self.code, self.out, self.err)
     }
@@ -32,13 +32,13 @@ impl From<Output> for Ended {
     fn from(output: Output) -> Self {
         Self {
             code: output.status.code(),
-            out: String::from_utf8(output.stdout).expect("text"),
-            err: String::from_utf8(output.stderr).expect("text"),
+            out: String::from_utf8(output.stdout).expect("stdout is UTF-8"),
+            err: String::from_utf8(output.stderr).expect("stderr is UTF-8"),
         }
     }
 }
 
-/// The program, without the settings of whoever runs the tests.
+/// Returns a command that runs firebreak, independent of the caller's color and terminal settings.
 pub(crate) fn program(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_firebreak"));
     command
@@ -51,13 +51,13 @@ pub(crate) fn program(arguments: &[&str]) -> Command {
     command
 }
 
-/// A folder that is gone when the test is over.
+/// A temporary directory that is removed on drop.
 pub(crate) struct Folder {
     path: PathBuf,
 }
 
 impl Folder {
-    /// A folder with these files.
+    /// Creates a directory with these files.
     pub(crate) fn with(files: &[(&str, &str)]) -> Self {
         static NUMBER: AtomicU32 = AtomicU32::new(0);
         let number = NUMBER.fetch_add(1, Ordering::Relaxed);
@@ -72,7 +72,7 @@ impl Folder {
         folder
     }
 
-    /// Where it is.
+    /// Returns the path of the directory.
     pub(crate) fn path(&self) -> &std::path::Path {
         &self.path
     }
@@ -80,17 +80,17 @@ impl Folder {
     /// Adds a file.
     pub(crate) fn add(&self, name: &str, text: &str) {
         let path = self.path.join(name);
-        fs::create_dir_all(path.parent().expect("a folder")).unwrap();
+        fs::create_dir_all(path.parent().expect("path has a parent directory")).unwrap();
         fs::write(path, text).unwrap();
     }
 
-    /// Runs the program in the folder.
+    /// Runs firebreak in the directory.
     pub(crate) fn run(&self, arguments: &[&str]) -> Ended {
         let mut command = program(arguments);
         command.current_dir(&self.path).output().unwrap().into()
     }
 
-    /// Runs the program in the folder with `text` on its standard input.
+    /// Runs firebreak in the directory, with `text` on stdin.
     pub(crate) fn feed(&self, arguments: &[&str], text: &str) -> Ended {
         let mut child = program(arguments)
             .current_dir(&self.path)
@@ -99,13 +99,13 @@ impl Folder {
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        let mut input = child.stdin.take().expect("an input");
+        let mut input = child.stdin.take().expect("stdin is piped");
         input.write_all(text.as_bytes()).unwrap();
         drop(input);
         child.wait_with_output().unwrap().into()
     }
 
-    /// Another command, run in the folder.
+    /// Returns a command that runs another executable in the directory.
     pub(crate) fn other(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.path);

@@ -1,4 +1,5 @@
-//! An API server in memory, as far as compare-and-swap goes: objects by path, each with a version.
+//! An in-memory API server that is complete enough for optimistic concurrency. It stores objects by
+//! path, each with a `resourceVersion`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -10,7 +11,7 @@ use http_body_util::BodyExt as _;
 use kube::Client;
 use serde_json::{Value, json};
 
-/// An API server in memory.
+/// An in-memory API server.
 #[derive(Clone, Default)]
 pub(crate) struct FakeApi {
     state: Arc<Mutex<State>>,
@@ -21,7 +22,7 @@ struct State {
     objects: BTreeMap<String, Value>,
     version: u64,
     away: bool,
-    /// Kinds of which there is a list also while there is nothing of them, by the path of all.
+    /// Collection paths that can be listed even when they are empty.
     defined: BTreeSet<String>,
     writes: Vec<(String, Value)>,
 }
@@ -31,7 +32,7 @@ impl FakeApi {
         self.state.lock().unwrap()
     }
 
-    /// A client of it.
+    /// Returns a client for this server.
     pub(crate) fn client(&self) -> Client {
         let api = self.clone();
         let service = tower::service_fn(move |request: Request<kube::client::Body>| {
@@ -43,7 +44,8 @@ impl FakeApi {
                 if api.state().away {
                     std::future::pending::<()>().await;
                 }
-                // Between a read and the write that follows from it others have their turn.
+                // Yield so that other clients can run between a read and the write that depends on
+                // it.
                 tokio::task::yield_now().await;
                 let (status, answer) = api.answer(&parts.method, parts.uri.path(), body);
                 let answer = Body::from(answer.to_string());
@@ -55,12 +57,12 @@ impl FakeApi {
         Client::new(service, "default")
     }
 
-    /// Whether it gives no answer any more.
+    /// Sets whether requests hang without a response.
     pub(crate) fn set_away(&self, away: bool) {
         self.state().away = away;
     }
 
-    /// Defines a kind, by the path of all its objects, or takes it away with all of them.
+    /// Registers a kind by its collection path, or removes it with all its objects.
     pub(crate) fn define(&self, path: &str, there: bool) {
         let mut state = self.state();
         if there {
@@ -71,12 +73,12 @@ impl FakeApi {
         }
     }
 
-    /// What is kept under this path.
+    /// Returns the object stored at this path.
     pub(crate) fn get(&self, path: &str) -> Option<Value> {
         self.state().objects.get(path).cloned()
     }
 
-    /// Puts something under a path, whatever was there; nothing takes it away.
+    /// Stores an object at a path unconditionally. `None` deletes it.
     pub(crate) fn put(&self, path: &str, object: Option<Value>) {
         let mut state = self.state();
         match object {
@@ -85,7 +87,7 @@ impl FakeApi {
         }
     }
 
-    /// What was written by clients, by path.
+    /// Returns the path and body of each successful write by a client.
     pub(crate) fn writes(&self) -> Vec<(String, Value)> {
         self.state().writes.clone()
     }
@@ -141,7 +143,7 @@ impl FakeApi {
 }
 
 impl State {
-    /// Whatever is kept below a path.
+    /// Lists the objects of a collection.
     fn list(&self, path: &str) -> (StatusCode, Value) {
         let below = self.objects.iter().filter(|(it, _)| is_below(it, path));
         let items: Vec<&Value> = below.map(|(_, object)| object).collect();
@@ -160,7 +162,7 @@ impl State {
     }
 }
 
-/// Whether an object is of a list, which may be that of all namespaces.
+/// Whether an object belongs to a collection, which may span all namespaces.
 fn is_below(object: &str, list: &str) -> bool {
     let Some((collection, _)) = object.rsplit_once('/') else {
         return false;
@@ -186,7 +188,7 @@ fn merge(object: &mut Value, patch: &Value) {
     }
 }
 
-/// Applies a JSON patch of tests and additions, or none of it.
+/// Applies a JSON Patch of `test` and `add` operations atomically.
 fn apply(object: &mut Value, patch: &Value) -> bool {
     let mut patched = object.clone();
     for step in patch.as_array().unwrap() {

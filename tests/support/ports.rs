@@ -1,28 +1,28 @@
-//! Ports of the loopback device for programs that are told theirs, and take it some time later.
+//! Loopback ports for processes that are given a port number and bind it later.
 //!
-//! They lie below those that the system gives away: what it names as free may be the near end of somebody's
-//! connection a moment later.
+//! The ports are below the ephemeral range, because a free ephemeral port may become the source
+//! port of another connection before the process binds it.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// The first one, and how many there are; the system's own begin at 32768 on Linux, later elsewhere.
+/// The range of ports. Ephemeral ports start at 32768 on Linux, and higher on other systems.
 const FIRST: u32 = 10_000;
 const COUNT: u32 = 20_000;
 
-/// How many were looked at.
+/// Number of ports tried so far.
 static TURN: AtomicU32 = AtomicU32::new(0);
 
-/// As many ports that nobody listens on as are asked for, each another.
+/// Returns `N` distinct ports that are not in use.
 pub(crate) fn free<const N: usize>() -> [u16; N] {
     [(); N].map(|()| next())
 }
 
 fn next() -> u16 {
-    // Test programs that run beside each other begin far apart.
+    // Concurrent test processes start at offsets that are far apart.
     let begin = std::process::id().wrapping_mul(997);
     let ports = (0..COUNT).map(|_| begin.wrapping_add(TURN.fetch_add(1, Ordering::Relaxed)));
     let mut ports = ports.filter_map(|turn| u16::try_from(FIRST + turn % COUNT).ok());
     let free = ports.find(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok());
-    free.expect("a port")
+    free.expect("a port is free")
 }

@@ -1,4 +1,4 @@
-//! An experiment as the specification writes it down.
+//! Renders experiments and verdicts for the expected blocks of `tests/spec`.
 
 use std::fmt::Write;
 
@@ -12,7 +12,7 @@ use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::Request;
 
-/// What an object is read as, and whom it can hit in `world`.
+/// Renders the experiment that an object is read as, and the pods it can hit in `world`.
 pub(crate) fn render(object: &Object, world: &Inventory) -> String {
     match fault::read(object, world.surroundings()) {
         Ok(None) => "no chaos object\n".to_owned(),
@@ -21,10 +21,11 @@ pub(crate) fn render(object: &Object, world: &Inventory) -> String {
     }
 }
 
-/// The instant at which everything is judged: a Tuesday.
+/// Time at which all requests are judged, a Tuesday.
 const NOW: &str = "2026-11-24T12:00:00Z";
 
-/// The verdict on a request, as whoever asked is told, or why there is none.
+/// Renders the verdict as the requesting user sees it, or the reason why the request was not
+/// judged.
 pub(crate) fn judged(request: &Request, world: &Inventory, policies: &[Object]) -> String {
     let policies = PolicySet::compile(policies).unwrap_or_else(|errors| panic!("{errors:#?}"));
     let verdict = judge(world, &policies, request, NOW.parse().unwrap());
@@ -153,7 +154,7 @@ fn aim(fault: &Fault, world: &Inventory) -> String {
     }
 }
 
-/// The nodes with the pods on them, and the most of them that may be hit at once.
+/// Renders the selected nodes with their pods, and the maximum number hit at once.
 fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
     let machines = target.nodes.iter().flat_map(|nodes| &nodes.machines);
     let machines: Vec<&str> = machines.map(String::as_str).collect();
@@ -180,7 +181,7 @@ fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
     }
 }
 
-/// The candidates and the most that may be hit at once, by all draws in effect together.
+/// Renders the candidates, and the maximum number that all overlapping draws hit at once.
 fn pods(fault: &Fault, target: &Target, world: &Inventory) -> String {
     let view = if fault.later { View::Later } else { View::Now };
     let candidates = world.select(&target.selection, view);

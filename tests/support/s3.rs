@@ -1,4 +1,4 @@
-//! A server of the protocol of S3 on loopback, and a client's view of it.
+//! An S3 server on loopback, with access to its stored objects.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,11 +15,11 @@ use s3s_fs::FileSystem;
 use tokio::sync::watch;
 use tower::ServiceExt as _;
 
-/// The keys that the server knows.
+/// Credentials that the server accepts.
 pub(crate) const ID: &str = "AKIDEXAMPLE";
-pub(crate) const SECRET: &str = "a secret that is told nobody";
+pub(crate) const SECRET: &str = "a secret that must not leak";
 
-/// A server of buckets in a folder of its own.
+/// An S3 server that stores its buckets in its own directory.
 pub(crate) struct Store {
     folder: PathBuf,
     pub(crate) url: String,
@@ -27,7 +27,7 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    /// One with a bucket `backups`, over TLS where there is a certificate.
+    /// Starts a server with the bucket `backups`. It uses TLS if a certificate is given.
     pub(crate) fn start(name: &str, certificate: Option<&Throwaway>) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("storage-{name}"));
         drop(std::fs::remove_dir_all(&folder));
@@ -52,7 +52,7 @@ impl Store {
         }
     }
 
-    /// Whether some object is in the bucket.
+    /// Whether the bucket contains any object.
     pub(crate) fn holds_something(&self) -> bool {
         fn has_file(folder: &Path) -> bool {
             let mut entries = std::fs::read_dir(folder)

@@ -1,8 +1,8 @@
-//! A small shop to experiment on: a ledger, its policy, and two experiments.
+//! A small shop fixture: a `ledger` workload, its policy and two experiments.
 
 use crate::support::command::{Ended, Folder};
 
-/// A workload of ten pods with a budget, as a chart renders it.
+/// A ten-pod workload with a PodDisruptionBudget, as Helm renders it.
 pub(crate) const LEDGER: &str = "---
 # Source: shop/templates/ledger.yaml
 apiVersion: apps/v1
@@ -22,14 +22,14 @@ metadata: {name: ledger, namespace: payments}
 spec: {maxUnavailable: 2, selector: {matchLabels: {app: ledger}}}
 ";
 
-/// Its policy.
+/// The policy that protects the workload.
 pub(crate) const POLICY: &str = "apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: production}
 spec: {limits: {maxSharePercent: 25, respectBudgets: true}}
 ";
 
-/// A PodChaos in YAML.
+/// Returns the YAML of a PodChaos with the action `pod-failure`.
 pub(crate) fn failure(name: &str, mode: &str) -> String {
     format!(
         "apiVersion: chaos-mesh.org/v1alpha1\nkind: PodChaos\n\
@@ -46,7 +46,8 @@ pub(crate) fn one() -> String {
     failure("kill-one", "mode: one")
 }
 
-/// The ledger with its policy in `world`, an experiment that is denied and one that is not.
+/// Creates a directory with the workload and its policy in `world/`, one experiment that is denied
+/// and one that is allowed.
 pub(crate) fn shop() -> Folder {
     let (half, one) = (half(), one());
     Folder::with(&[
@@ -62,7 +63,7 @@ pub(crate) fn assert_ends(ended: &Ended, code: i32, expected: &[&str]) {
     for text in expected {
         assert!(
             ended.told().contains(text),
-            "{text:?} is not in\n{}",
+            "{text:?} not found in\n{}",
             ended.told()
         );
     }

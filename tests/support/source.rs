@@ -1,38 +1,38 @@
-//! The project's own files as the architecture tests see them, and the paths that Rust code names.
+//! Reads the project's files for the architecture tests, and extracts paths from Rust code.
 //!
-//! A path such as `std::fs::read` is found wherever it stands: in a `use` with nested braces, in a
-//! derive, in the middle of an expression; never in a comment or in a literal.
+//! A path such as `std::fs::read` is found anywhere in the code: in a `use` with nested braces, in
+//! a derive, or inside an expression. Comments and literals are ignored.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A file of the project.
 pub(crate) struct Source {
-    /// Where it is, from the project's root, with `/` between the parts.
+    /// Path relative to the project root, with `/` as the separator.
     pub(crate) path: String,
-    /// What it holds; bytes that are no text are replaced.
+    /// Contents, with invalid UTF-8 replaced.
     pub(crate) text: String,
 }
 
 impl Source {
-    /// The folder it is in, empty or with a `/` at its end.
+    /// Returns the parent directory, which is empty or ends in `/`.
     pub(crate) fn folder(&self) -> &str {
         let end = self.path.rfind('/').map_or(0, |slash| slash + 1);
         &self.path[..end]
     }
 
-    /// The lines with their numbers.
+    /// Returns the lines with their numbers.
     pub(crate) fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
         (1..).zip(self.text.lines())
     }
 }
 
-/// The project's root.
+/// Returns the project root.
 pub(crate) fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// The file at `path` from the project's root.
+/// Reads the file at `path`, relative to the project root.
 pub(crate) fn source(path: &str) -> Source {
     let bytes = fs::read(root().join(path)).unwrap_or_else(|e| panic!("{path}: {e}"));
     Source {
@@ -41,13 +41,13 @@ pub(crate) fn source(path: &str) -> Source {
     }
 }
 
-/// Every file below `folder`, in the order of their names; not what git or cargo keep for themselves.
+/// Reads every file under `dir`, sorted by path. Skips `.git` and Cargo's build directories.
 pub(crate) fn sources(folder: &str) -> Vec<Source> {
     let mut files = Vec::new();
     let mut folders = vec![root().join(folder)];
     while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).expect("a folder of the project") {
-            let path = entry.expect("an entry").path();
+        for entry in fs::read_dir(&folder).expect("project directory is readable") {
+            let path = entry.expect("directory entry is readable").path();
             if path.ends_with(".git") || path.join("CACHEDIR.TAG").exists() {
                 continue;
             }
@@ -63,7 +63,7 @@ pub(crate) fn sources(folder: &str) -> Vec<Source> {
     files.iter().map(|path| source(&from_root(path))).collect()
 }
 
-/// Every Rust file below `folder`.
+/// Reads every Rust file under `dir`.
 pub(crate) fn rust(folder: &str) -> Vec<Source> {
     let mut files = sources(folder);
     files.retain(|file| Path::new(&file.path).extension() == Some("rs".as_ref()));
@@ -71,22 +71,25 @@ pub(crate) fn rust(folder: &str) -> Vec<Source> {
 }
 
 fn from_root(path: &Path) -> String {
-    let relative: PathBuf = path.strip_prefix(root()).expect("below the root").into();
+    let relative: PathBuf = path
+        .strip_prefix(root())
+        .expect("path is under the project root")
+        .into();
     let parts: Vec<_> = relative.iter().map(|part| part.to_string_lossy()).collect();
     parts.join("/")
 }
 
-/// A path that code names.
+/// A path that occurs in Rust code.
 pub(crate) struct Named<'a> {
-    /// The line on which it begins.
+    /// Line on which the path starts.
     pub(crate) line: usize,
-    /// How many modules opened in the same file are around it.
+    /// Number of inline modules that enclose the path.
     pub(crate) modules: usize,
-    /// Its segments, those in front of a brace included.
+    /// Segments of the path, including the prefix of a brace group.
     pub(crate) segments: Vec<&'a str>,
 }
 
-/// Every path in the code, in order. A single word is a path of one segment.
+/// Returns every path in the code, in order. A single identifier is a path of one segment.
 pub(crate) fn paths(code: &str) -> Vec<Named<'_>> {
     let tokens = tokens(code);
     let (mut found, mut at, mut braces) = (Vec::new(), 0, 0);
@@ -119,7 +122,7 @@ struct Token<'a> {
     text: &'a str,
 }
 
-/// Reads the path that begins at `at`, behind `prefix`, and answers where it ends.
+/// Parses the path at token `at` and prepends `prefix`. Returns the index after the path.
 fn read_path<'a>(
     tokens: &[Token<'a>],
     mut at: usize,
@@ -147,7 +150,8 @@ fn read_path<'a>(
     at + 1
 }
 
-/// Reads the paths between braces behind `prefix`, and answers where the braces end.
+/// Parses the paths in a brace group and prepends `prefix` to each. Returns the index after the
+/// group.
 fn read_group<'a>(
     tokens: &[Token<'a>],
     mut at: usize,
@@ -173,7 +177,7 @@ fn is_word(text: &str) -> bool {
     text.starts_with(|c: char| c.is_alphabetic() || c == '_')
 }
 
-/// The words and signs of the code, without comments and literals.
+/// Splits code into identifiers and punctuation, without comments and literals.
 fn tokens(code: &str) -> Vec<Token<'_>> {
     let (mut tokens, mut rest, mut line) = (Vec::new(), code, 1);
     while !rest.is_empty() {
@@ -188,7 +192,7 @@ fn tokens(code: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The length of the word or sign at the front; `::` is one sign.
+/// Returns the length of the leading identifier or punctuation. `::` is one token.
 fn token(rest: &str) -> usize {
     let word = rest.find(|c: char| !c.is_alphanumeric() && c != '_');
     match word.unwrap_or(rest.len()) {
@@ -198,7 +202,7 @@ fn token(rest: &str) -> usize {
     }
 }
 
-/// The length of the space, comment or literal at the front.
+/// Returns the length of the leading whitespace, comment or literal.
 fn blank(rest: &str) -> Option<usize> {
     let space = rest.len() - rest.trim_start().len();
     if space > 0 {
@@ -234,7 +238,8 @@ fn string(rest: &str) -> Option<usize> {
     Some(rest.len())
 }
 
-/// A character literal; a lifetime is none.
+/// Returns the length of a leading character literal, or `None` if there is none, as for a
+/// lifetime.
 fn character(rest: &str) -> Option<usize> {
     let body = rest.strip_prefix('\'')?;
     if body.starts_with('\\') {
