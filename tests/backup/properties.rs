@@ -1,8 +1,8 @@
-//! What holds of every database, whatever it says: random ones shaped by each operator's definition,
-//! and every sample that the operators publish.
+//! Properties of backup injection that hold for any database. The inputs are random databases
+//! generated from each operator's CRD, and every sample that the operators publish.
 //!
-//! The definitions and samples are read from `../shared/upstream` where they are at hand; the random
-//! databases are else shaped by the schemas of `tests/spec/backup`.
+//! CRDs and samples are read from `../shared/upstream` if it exists. Otherwise the random databases
+//! are generated from the schemas in `tests/spec/backup`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -19,12 +19,13 @@ use serde_json::{Map, Value, json};
 use crate::backup::spec::{World, answered, object, operators, schema, told};
 use crate::judge::spec::sections;
 
-/// How many random databases of each kind: 10,000, unless `FIREBREAK_CASES` says otherwise.
+/// Returns the number of random databases per kind: a tenth of `FIREBREAK_CASES`, 10,000 by
+/// default.
 fn cases() -> u64 {
     crate::blast::worst_case::cases() / 10
 }
 
-/// Each operator: its folder among the foreign files, its kind, and the page that shapes it else.
+/// For each operator: its upstream directory, its kind, and the spec file with the fallback schema.
 const OPERATORS: [(&str, &str, &str); 9] = [
     (
         "percona-xtradb-cluster-operator",
@@ -138,7 +139,8 @@ fn creation(mut object: Object) -> Request {
     request
 }
 
-/// The definitions of a kind among files: their names, versions and schemas.
+/// Finds the CRDs of `kind` in `files`. Returns the file name, version and schema of each served
+/// version.
 fn definitions(files: &[(String, Vec<Object>)], kind: &str) -> Vec<(String, String, Value)> {
     let mut found = Vec::new();
     for (file, all) in files {
@@ -156,7 +158,7 @@ fn definitions(files: &[(String, Vec<Object>)], kind: &str) -> Vec<(String, Stri
     found
 }
 
-/// A value as the API server stores it: without what the schema does not name.
+/// Prunes fields that the schema does not declare, as the API server does.
 fn pruned(schema: &Value, value: &Value) -> Value {
     match value {
         Value::Object(map) => {
@@ -202,12 +204,12 @@ fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once() {
             .flat_map(|(_, all)| all)
             .filter(|sample| sample.is(it.group, kind))
             .collect();
-        assert!(!samples.is_empty(), "{kind}: no sample");
+        assert!(!samples.is_empty(), "{kind}: no samples found");
         let mut by_file: BTreeMap<String, Vec<(String, Value)>> = BTreeMap::new();
         for (file, version, schema) in definitions(&all, kind) {
             by_file.entry(file).or_default().push((version, schema));
         }
-        // The group of another operator defines the same kind.
+        // Skip the CRD that defines the same kind in another operator's API group.
         by_file.retain(|file, _| !file.starts_with("upstream."));
         for (file, versions) in by_file {
             let told = Told::of(&samples, &all, &versions);
@@ -216,7 +218,7 @@ fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once() {
     }
 }
 
-/// What became of samples under one definition.
+/// Injection results for the samples under one CRD.
 #[derive(Default)]
 struct Told {
     samples: usize,
@@ -290,7 +292,7 @@ impl Told {
     }
 }
 
-/// What random databases are made of.
+/// Generator of random databases.
 struct Maker {
     random: fastrand::Rng,
     left: usize,
@@ -313,7 +315,7 @@ const TEXTS: [&str; 14] = [
     "s3://backups/shop",
 ];
 
-/// Fields that a decision looks at.
+/// Fields that affect injection, and so are generated more often.
 const SEEN: [&str; 22] = [
     "spec",
     "backup",
@@ -415,7 +417,7 @@ impl Maker {
     }
 }
 
-/// A world of which only some is told.
+/// A `World` that answers only the lookups enabled in `available`.
 struct Hushed<'w> {
     world: &'w World,
     tells: [bool; 4],
@@ -444,7 +446,7 @@ impl Around for Hushed<'_> {
     }
 }
 
-/// What is added beside our annotation, by its pointer.
+/// Returns the added values by JSON pointer, excluding firebreak's annotation.
 fn added(injection: &Injection) -> BTreeMap<String, Value> {
     let all = additions(&injection.patch);
     let all = all.filter(|(pointer, _)| !pointer.starts_with("/metadata"));
@@ -452,7 +454,8 @@ fn added(injection: &Injection) -> BTreeMap<String, Value> {
         .collect()
 }
 
-/// Who knows less adds nothing more, and who knows no schema adds nothing.
+/// Asserts that failed lookups never cause more to be added, and that nothing is added without a
+/// schema.
 fn knows_less(request: &Request, defaults: &Defaults, known: &Known<'_>, world: &World) {
     let most = added(&backup::inject(request, defaults, known));
     for bits in 0..16_u8 {
@@ -467,7 +470,7 @@ fn knows_less(request: &Request, defaults: &Defaults, known: &Known<'_>, world: 
         let some = added(&answered(request, defaults, &hushed));
         assert!(
             some.iter().all(|(at, value)| most.get(at) == Some(value)),
-            "{bits:b}: {some:#?} is more than {most:#?}"
+            "{bits:b}: {some:#?} is not a subset of {most:#?}"
         );
         assert!(bits == 15 || some.len() <= most.len());
         let blind = Known {
@@ -478,7 +481,7 @@ fn knows_less(request: &Request, defaults: &Defaults, known: &Known<'_>, world: 
     }
 }
 
-/// A change of a database that is there gives it what its creation would, or nothing.
+/// Asserts that an update adds either the same as a create, or nothing.
 fn changes_alike(request: &Request, defaults: &Defaults, known: &Known<'_>, created: &Injection) {
     let changed = Request {
         operation: Operation::Update,
@@ -488,11 +491,12 @@ fn changes_alike(request: &Request, defaults: &Defaults, known: &Known<'_>, crea
     let changed = added(&answered(&changed, defaults, known));
     assert!(
         changed.is_empty() || changed == added(created),
-        "a change adds {changed:#?}"
+        "update adds {changed:#?}"
     );
 }
 
-/// A schema as JSON, for a kind: the newest definition at hand, or the one of our own page.
+/// Returns the version and JSON schema of a kind, from the newest upstream CRD or else from its
+/// spec file.
 fn shape(folder: &str, kind: &str, page: &str) -> (String, Value) {
     let api = kind_of(kind).versions;
     let upstream = upstream().map(|it| files(&it.join(folder).join("crds")));
@@ -517,8 +521,8 @@ fn shape(folder: &str, kind: &str, page: &str) -> (String, Value) {
     (api[0].to_owned(), schema(&text[block.range]).unwrap())
 }
 
-/// Random databases of one kind are asked about: what is added is only added, and once, and comes
-/// back when an update drops it.
+/// Checks on random databases of one kind that injection only adds fields, is idempotent, and
+/// restores fields that an update drops. Returns the number of databases that were patched.
 fn holds_for(folder: &str, kind: &str, page: &str) -> usize {
     let (defaults, operators, world) = (defaults(), operators(), world());
     let (version, shape) = shape(folder, kind, page);
@@ -579,10 +583,10 @@ fn holds_for(folder: &str, kind: &str, page: &str) -> usize {
 fn random_databases_are_only_added_to_once_and_keep_it() {
     for (folder, kind, page) in OPERATORS {
         let injected = holds_for(folder, kind, page);
-        println!("{kind}: {injected} of {} were given backups", cases());
+        println!("{kind}: injected backups into {injected} of {}", cases());
         assert!(
             injected > 0 || kind == "MariaDB",
-            "{kind}: none was given backups"
+            "{kind}: no database had backups injected"
         );
     }
 }

@@ -1,14 +1,16 @@
-//! Backups by default, as Markdown that runs: `tests/spec/backup/*.md`.
+//! Executable Markdown specification of default backups: `tests/spec/backup/*.md`.
 //!
-//! A heading is a test. `yaml defaults` (BackupDefaults), `text schema` and `yaml world` also count for
-//! the headings below theirs; `yaml database`, `yaml before` and `text expected` belong to one heading
-//! alone. A schema is written as one field a line: `spec.backup.schedule[].keep: integer`, where `{}`
-//! stands for any key, `!` behind a field says that it is required, and the words behind an `=` are all
-//! that it accepts; `none` is a schema that cannot be read. `yaml defaults unreached` are those whose
-//! storage was not verified. `yaml world` may hold secrets, of which the keys count.
+//! Each heading is a test. Subheadings inherit the `yaml defaults` (BackupDefaults), `text schema`
+//! and `yaml world` blocks; `yaml database`, `yaml before` and `text expected` apply only to their
+//! own heading. `yaml defaults unreached` marks defaults whose storage was not verified.
+//! `yaml world` may contain Secrets, of which only the keys matter.
 //!
-//! What is expected is what is added and said. What was added is then applied and asked about again:
-//! nothing more may be added.
+//! A schema has one field per line, such as `spec.backup.schedule[].keep: integer`. `{}` matches
+//! any key, a trailing `!` marks a required field, and the values after `=` form an enum. `none` is
+//! a schema that cannot be read.
+//!
+//! `text expected` lists the additions and messages. The patch is then applied and the result
+//! submitted again, which must add nothing.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -24,7 +26,7 @@ use serde_json::{Map, Value, json};
 
 use crate::judge::spec::{Block, Section, account, hold, objects, option, sections};
 
-/// What is around a database in a test.
+/// Cluster objects that injection can look up in a test.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct World {
     pub(crate) objects: Vec<Object>,
@@ -79,7 +81,7 @@ pub(crate) fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// The accounts of operators.
+/// Returns the patterns that match operator ServiceAccounts.
 pub(crate) fn operators() -> Vec<String> {
     vec!["system:serviceaccount:*:*-operator".to_owned()]
 }
@@ -92,7 +94,7 @@ struct Given {
     schema: Option<Schema>,
 }
 
-/// The schema that lines of `path: type` describe.
+/// Builds a JSON schema from lines of the form `path: type`.
 pub(crate) fn schema(text: &str) -> Option<Value> {
     if text.trim() == "none" {
         return None;
@@ -152,7 +154,7 @@ fn request(section: &Section, text: &str) -> Option<Request> {
     Some(request)
 }
 
-/// What is added and said, as a test expects it.
+/// Renders the additions and messages in the format of `text expected`.
 pub(crate) fn told(injection: &Injection) -> String {
     let mut text = String::new();
     for (path, value) in additions(&injection.patch) {
@@ -175,26 +177,29 @@ pub(crate) fn told(injection: &Injection) -> String {
     text
 }
 
-/// The answer to a request, once it is certain that asking again adds nothing and that only what was
-/// left out was added.
+/// Runs injection, and asserts that it is deterministic, idempotent and only adds missing fields.
 pub(crate) fn answered(request: &Request, defaults: &Defaults, known: &Known<'_>) -> Injection {
     let injection = backup::inject(request, defaults, known);
     assert_eq!(
         injection,
         backup::inject(request, defaults, known),
-        "not always the same"
+        "injection is not deterministic"
     );
     let object = request.object.as_ref().unwrap();
-    let after = injection.applied(object).expect("a patch that fits");
+    let after = injection.applied(object).expect("patch should apply");
     only_adds(object.value(), &after, "");
     let mut again = request.clone();
     again.object = Some(self::object(after));
     let again = backup::inject(&again, defaults, known);
-    assert!(again.patch.is_empty(), "asked again: {}", told(&again));
+    assert!(
+        again.patch.is_empty(),
+        "injection is not idempotent: {}",
+        told(&again)
+    );
     injection
 }
 
-/// Whatever was set before is there after. Only our annotation may change.
+/// Asserts that every value in `before` is unchanged in `after`, except firebreak's annotation.
 fn only_adds(before: &Value, after: &Value, path: &str) {
     match (before, after) {
         (Value::Null, _) => {}
@@ -202,7 +207,7 @@ fn only_adds(before: &Value, after: &Value, path: &str) {
             for (key, value) in before.iter().filter(|(key, _)| *key != backup::ANNOTATION) {
                 let kept = after
                     .get(key)
-                    .unwrap_or_else(|| panic!("{path}/{key} is gone"));
+                    .unwrap_or_else(|| panic!("{path}/{key} was removed"));
                 only_adds(value, kept, &format!("{path}/{key}"));
             }
         }
@@ -264,7 +269,8 @@ fn got(given: &Given, request: Option<&Request>) -> String {
     text
 }
 
-/// Runs a file: how many tests, what failed, and the text as it would have to be.
+/// Runs a spec file. Returns the number of tests, the failures, and the file with updated
+/// expectations.
 fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
     let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());

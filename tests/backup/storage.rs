@@ -1,4 +1,4 @@
-//! Whether storage is reachable, asked of a real server of the protocol on loopback.
+//! Storage reachability probes, against a real S3 server on loopback.
 
 use firebreak::backup::spec::S3Spec;
 use firebreak::controller::backup::{Keys, Unreachable, probe};
@@ -23,7 +23,8 @@ async fn asked(spec: &S3Spec, secret: &str) -> Result<(), Unreachable> {
     probe(spec, keys, "minio-backup").await
 }
 
-/// The word for what was in the way, of which the secret is no part.
+/// Returns the reason and message of a failed probe, and asserts that the message leaks no
+/// credentials.
 async fn refused(spec: &S3Spec, secret: &str) -> (&'static str, String) {
     let why = asked(spec, secret).await.unwrap_err();
     assert!(!why.message.contains(secret), "{}", why.message);

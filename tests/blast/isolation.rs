@@ -1,5 +1,5 @@
-//! NetworkPolicies against brute force: whoever is cut off is found by asking for every two pods
-//! whether they may talk, before and after.
+//! NetworkPolicies, compared with brute force: isolated pods are found by checking connectivity
+//! between every pair of pods, with and without the new policy.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 const MEMBERS: usize = 3;
 
-/// A pod: its namespace and labels. The members come first.
+/// A test pod. The database members come first in `PODS`.
 struct Pod {
     namespace: &'static str,
     app: &'static str,
@@ -44,7 +44,7 @@ enum Select {
     Index(usize),
 }
 
-/// In which namespaces a peer is.
+/// Namespaces that a peer selects.
 #[derive(Debug, Clone, Copy)]
 enum Place {
     Own,
@@ -52,14 +52,14 @@ enum Place {
     Named(&'static str),
 }
 
-/// Whom a rule lets through.
+/// A peer that a rule allows.
 #[derive(Debug, Clone, Copy)]
 struct Peer {
     namespace: Place,
     pods: Select,
 }
 
-/// A rule; the flag says whether its port is that of the database.
+/// An ingress or egress rule. `port`, if set, is whether the rule names the database's port.
 #[derive(Debug, Clone)]
 struct Rule {
     peers: Vec<Peer>,
@@ -205,7 +205,8 @@ fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// Whether the policies let `own` talk to `other`, in the direction that `rules` are about.
+/// Whether the policies allow traffic between `own` and `other`, in the direction that `rules`
+/// selects.
 fn lets(
     policies: &[Policy],
     rules: fn(&Policy) -> Option<&Vec<Rule>>,
@@ -232,7 +233,7 @@ fn is_reached(policies: &[Policy], member: &Pod) -> bool {
     outside.any(|pod| comes_in(policies, member, pod))
 }
 
-/// Every member that is cut off, and who is lost with it.
+/// Returns the members that `policy` isolates, and the members that are lost with them.
 fn cut_off(before: &[Policy], policy: &Policy) -> BTreeSet<String> {
     let mut after = before.to_vec();
     after.push(policy.clone());
@@ -310,7 +311,10 @@ fn a_network_policy_cuts_off_whom_brute_force_finds() {
             pods.map(|id| inventory.pod(*id).name.to_string()).collect()
         });
         let expected = cut_off(&before, &policy);
-        assert_eq!(found, expected, "{policy:#?}\nbeside {before:#?}");
+        assert_eq!(
+            found, expected,
+            "{policy:#?}\nexisting policies: {before:#?}"
+        );
         cutting += u64::from(!expected.is_empty());
     }
     assert!(

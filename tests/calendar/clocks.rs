@@ -1,4 +1,5 @@
-//! The ticks of our own schedules, against a walk minute by minute over what the clocks of a zone show.
+//! Ticks of firebreak's own schedules, compared with a minute-by-minute scan of each zone's wall
+//! clock.
 
 use std::iter::successors;
 
@@ -7,7 +8,7 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
-/// Zones whose clocks change at all sorts of hours and by all sorts of amounts, and some that do not.
+/// Zones with clock changes at various hours and of various sizes, and some without any.
 const ZONES: [&str; 20] = [
     "UTC",
     "Europe/Prague",
@@ -31,7 +32,8 @@ const ZONES: [&str; 20] = [
     "Pacific/Chatham",
 ];
 
-/// Schedules, each with its minutes, its hours and whether those are free, and its days; `None` is any.
+/// A schedule and its meaning: expression, minutes, hours, whether the hour is a wildcard, day of
+/// month, and day of week. `None` matches any day.
 type Plain = (
     &'static str,
     &'static [i8],
@@ -68,15 +70,15 @@ fn fits(&(_, minutes, hours, free, day, weekday): &Plain, at: DateTime) -> bool 
 
 const MINUTE: SignedDuration = SignedDuration::from_mins(1);
 
-/// What the clocks of a zone show in each minute between two instants, and in the one before.
+/// Returns the wall time of each minute between two timestamps, starting one minute early.
 fn shown(zone: &TimeZone, (from, until): (Timestamp, Timestamp)) -> Vec<(Timestamp, DateTime)> {
     let minutes = successors(Some(from - MINUTE), |at| Some(*at + MINUTE));
     let minutes = minutes.take_while(|at| *at < until);
     minutes.map(|at| (at, zone.to_datetime(at))).collect()
 }
 
-/// The ticks in these minutes but for the first: a minute that the clock shows once more is past for a fixed time,
-/// and those that it leaps over are made up for at once, together.
+/// Returns the ticks in all but the first of these minutes. A fixed time does not fire again in a
+/// repeated minute, and fixed times in skipped minutes fire once, right after the gap.
 fn minute_by_minute(plain: &Plain, shown: &[(Timestamp, DateTime)]) -> Vec<Timestamp> {
     let mut ticks = Vec::new();
     let mut furthest = shown[0].1;
@@ -95,7 +97,7 @@ fn minute_by_minute(plain: &Plain, shown: &[(Timestamp, DateTime)]) -> Vec<Times
     ticks
 }
 
-/// Two days around each change of clocks in ten years, and a few without any.
+/// Returns a few days around each clock change in ten years, and some intervals without a change.
 fn stretches(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
     let (first, days) = ("2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap(), 3_652);
     let midnight = |day: i64| first + SignedDuration::from_hours(24 * day);

@@ -1,4 +1,4 @@
-//! Schedules of other tools, against what robfig/cron answered.
+//! Schedules of other tools, compared with results recorded from robfig/cron.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
-/// One recorded answer.
+/// A recorded result.
 #[derive(Debug, Deserialize)]
 struct Answer {
     expr: String,
@@ -23,7 +23,7 @@ impl Answer {
         match self.parser.as_str() {
             "standard" => Dialect::Standard,
             "seconds" => Dialect::Seconds,
-            other => panic!("an unknown parser: {other}"),
+            other => panic!("unknown parser: {other}"),
         }
     }
 
@@ -43,7 +43,7 @@ fn answers() -> Vec<Answer> {
         .collect()
 }
 
-/// Those with ticks: the schedule, where it was asked, what was answered.
+/// Returns the cases that are not errors, each with its schedule, start time and recorded ticks.
 fn ticking() -> impl Iterator<Item = (Answer, Schedule, Timestamp, Vec<Timestamp>)> {
     answers()
         .into_iter()
@@ -65,13 +65,13 @@ fn every_recorded_answer_is_ours() {
         let ticks: Vec<_> = ticks.skip(1).take(5).collect();
         if ticks != expected {
             wrong.push(format!(
-                "{answer:?}\n  expected {expected:?}\n  answered {ticks:?}"
+                "{answer:?}\n  expected {expected:?}\n  got {ticks:?}"
             ));
         }
     }
     assert!(
         wrong.is_empty(),
-        "{} wrong:\n{}",
+        "{} mismatches:\n{}",
         wrong.len(),
         wrong.join("\n")
     );
@@ -133,14 +133,15 @@ fn the_shortest_gap_is_what_counting_a_year_finds() {
         let (Some(gap), Some(counted)) = (gap, counted) else {
             continue;
         };
-        // The original misses midnight where the clock changes by half an hour; we do not count on it.
+        // robfig/cron misses midnight when the clock changes by half an hour. `shortest_gap` does
+        // not rely on that.
         let misses = answer.zone.as_deref() == Some("Australia/Lord_Howe") && gap < counted;
         assert!(gap == counted || misses, "{answer:?}: {gap:?} {counted:?}");
         counts += 1;
     }
     assert!(
         counts > 100,
-        "only {counts} schedules are slow enough to be counted"
+        "only {counts} schedules are infrequent enough to scan"
     );
 }
 

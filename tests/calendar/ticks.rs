@@ -1,4 +1,5 @@
-//! Schedules, case by case: what Chaos Mesh accepts and how often it fires, and where our own differ.
+//! Individual schedules: which ones Chaos Mesh accepts, how often they fire, and how firebreak's
+//! own dialect differs.
 
 use std::time::Duration;
 
@@ -6,7 +7,7 @@ use firebreak::calendar::{Dialect, Schedule, zone};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
-/// The time most tests ask at.
+/// Returns the current time for most tests.
 fn now() -> Timestamp {
     "2026-11-21T10:20:30Z".parse().unwrap()
 }
@@ -41,14 +42,14 @@ fn chaos_mesh_schedules_have_the_gaps_their_cron_has() {
     ] {
         assert_eq!(gap(text, "UTC"), Some(seconds), "{text}");
     }
-    // In the week the clock goes back a fixed time in the repeated hour happens twice.
+    // When the clock goes back, a fixed time in the repeated hour fires twice.
     assert_eq!(gap("30 2 * * *", "Europe/Rome"), Some(3_600));
     assert_eq!(gap("30 4 * * *", "Europe/Rome"), Some(82_800));
 }
 
 #[test]
 fn a_tick_too_many_after_a_missing_midnight_counts() {
-    // The walk steps over the missing midnight of 2027-04-30 without asking for the day again.
+    // The search skips the missing midnight of 2027-04-30 without checking the day again.
     let schedule = Schedule::parse(
         "0 5 29 4 *",
         Dialect::Standard,
@@ -172,7 +173,8 @@ fn an_anchored_beat_counts_from_its_anchor() {
     );
 }
 
-/// The ticks of one of our own schedules between two instants, as wall times with their offsets.
+/// Returns the ticks of a schedule in firebreak's dialect between two timestamps, as wall times
+/// with offsets.
 fn ours(text: &str, zone_name: &str, [from, until]: [&str; 2]) -> Vec<String> {
     let zone = zone(zone_name).unwrap();
     let schedule = Schedule::parse(text, Dialect::Ours, &zone).unwrap();

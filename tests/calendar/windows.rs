@@ -1,4 +1,4 @@
-//! Windows of a policy: the hours allowed, the blackouts, and where the clock changes under them.
+//! Time windows of a policy: allowed hours, blackouts and clock changes.
 
 use std::time::Duration;
 
@@ -64,7 +64,7 @@ fn closing(blackouts: Vec<Blackout>) -> Windows {
     }
 }
 
-/// The windows of the policy everyone reads first.
+/// Returns the windows of the introductory example policy.
 fn production() -> Windows {
     let blackouts = vec![
         recurring("month-end", "0 0 28 * *", hours(96)),
@@ -78,7 +78,7 @@ fn production() -> Windows {
 
 const OPEN: &str = "open";
 
-/// Why and until when it is closed; no time where no end is in sight.
+/// Returns the cause and end of the closure at `now`. The time is empty if no end is found.
 fn closed(windows: &Windows, now: &str) -> String {
     let Some(closed) = windows.closed(at(now)) else {
         return OPEN.to_owned();
@@ -91,7 +91,7 @@ fn closed(windows: &Windows, now: &str) -> String {
     )
 }
 
-/// Why and from when on something would run too long.
+/// Returns the cause and start of the first closure within `duration` of `now`.
 fn closes(windows: &Windows, now: &str, duration: Duration) -> String {
     let Some(closing) = windows.closes_within(at(now), duration) else {
         return OPEN.to_owned();
@@ -140,7 +140,8 @@ fn a_blackout_lasts_from_its_tick_for_its_duration() {
 
 #[test]
 fn the_end_of_a_closure_is_when_everything_is_open_again() {
-    // The freeze ends on a Monday at one in the morning, month-end on a Friday: both wait for hours.
+    // The freeze ends on a Monday at 01:00 and month-end on a Friday, both outside the allowed
+    // hours.
     assert_eq!(
         closed(&production(), "2026-12-20T12:00:00Z"),
         pair("blackout freeze", "2027-01-04T08:00:00Z")
@@ -233,7 +234,7 @@ fn nothing_configured_closes_nothing() {
 
 #[test]
 fn a_blackout_keeps_its_length_where_the_clock_changes() {
-    // The night of 29 March 2026 has no 02:30, that of 25 October has two.
+    // The night of 29 March 2026 has no 02:30, and that of 25 October has two.
     let windows = closing(vec![recurring("nightly", "30 2 * * *", hours(2))]);
     let night = |until| pair("blackout nightly", until);
     assert_eq!(closed(&windows, "2026-03-29T00:59:59Z"), OPEN);
@@ -291,7 +292,7 @@ fn hours_that_touch_a_changing_clock_open_no_longer_than_they_say() {
     }
 }
 
-/// From when until when it is open on the Sunday that begins at `midnight`.
+/// Returns the open interval on the Sunday that starts at `midnight`.
 fn open_span(from: &str, to: &str, midnight: &str) -> Option<(Timestamp, Timestamp)> {
     let windows = opening(&[Weekday::Sunday], from, to);
     let opens = windows.closed(at(midnight))?.until?;
@@ -308,8 +309,8 @@ fn what_makes_no_window_is_refused_in_a_sentence() {
             .to_string()
     };
     for (schedule, words) in [
-        ("0 0 30 2 *", "names no date that ever comes"),
-        ("@every 1h", "counts from no fixed time"),
+        ("0 0 30 2 *", "never matches a date"),
+        ("@every 1h", "has no fixed start time"),
         ("TZ=UTC 0 0 * * *", "timeZone"),
         ("0 0 0 * * *", "has 6 fields"),
         ("0 25 * * *", "hour \"25\" is out of range"),

@@ -1,5 +1,5 @@
-//! The conformance cases of the language itself, where they are at hand: each gives what it should,
-//! or stands among those that are known not to, with the reason.
+//! The CEL conformance suite, if it is available. Each case must either pass or be listed, with a
+//! reason, as a known difference.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use serde_json::Value as Json;
 
 const STEPS: u64 = 1_000_000;
 
-/// A value as the cases write it; `None` for a message or an enum of protobuf.
+/// Converts a value from the suite's format. Returns `None` for protobuf messages and enums.
 fn value(json: &Json) -> Option<Value<'static>> {
     let v = &json["v"];
     let text = || v.as_str().unwrap_or_default().to_owned();
@@ -49,7 +49,7 @@ fn unhex(text: &str) -> Option<Vec<u8>> {
         .collect()
 }
 
-/// The variables of a case, by slot.
+/// Variables of a case, by slot.
 struct Given(Vec<Value<'static>>);
 
 impl<'a> Scope<'a> for &'a Given {
@@ -58,7 +58,7 @@ impl<'a> Scope<'a> for &'a Given {
     }
 }
 
-/// What became of a case: `Ok`, or what it gave instead of what it should.
+/// Runs a case. The error describes how the result differs from the expected one.
 fn outcome(case: &Json) -> Result<(), String> {
     let mut names = Vec::new();
     let mut values = Vec::new();
@@ -69,7 +69,7 @@ fn outcome(case: &Json) -> Result<(), String> {
             says: "",
             example: "",
         });
-        values.push(value(binding).ok_or("a message of protobuf is given")?);
+        values.push(value(binding).ok_or("protobuf bindings are not supported")?);
     }
     let given = Given(values);
     let environment = Environment::new(&[], &names);
@@ -77,7 +77,7 @@ fn outcome(case: &Json) -> Result<(), String> {
     let erring = case["matcher"] == "eval_error";
     let program = match program {
         Err(_) if erring => return Ok(()),
-        Err(refusal) => return Err(format!("refused: {}", refusal.message)),
+        Err(refusal) => return Err(format!("compile error: {}", refusal.message)),
         Ok(program) => program,
     };
     if case["check_only"] == true {
@@ -86,21 +86,21 @@ fn outcome(case: &Json) -> Result<(), String> {
     match program.evaluate(&&given, &mut Budget::new(STEPS)) {
         Err(_) if erring => Ok(()),
         Err(failure) => Err(format!("error: {failure}")),
-        Ok(found) if erring => Err(format!("{found:?} where an error is due")),
+        Ok(found) if erring => Err(format!("got {found:?}, expected an error")),
         Ok(found) => {
             let expected = match case["matcher"].as_str() {
                 Some("true") => Some(Value::Bool(true)),
                 _ => value(&case["value"]),
             };
-            let expected = expected.ok_or("a message of protobuf is due")?;
+            let expected = expected.ok_or("protobuf results are not supported")?;
             alike(&expected, &found)
                 .then_some(())
-                .ok_or_else(|| format!("{found:?} where {expected:?} is due"))
+                .ok_or_else(|| format!("got {found:?}, expected {expected:?}"))
         }
     }
 }
 
-/// Whether two values are the same, types and all.
+/// Whether two values are equal and have the same type.
 fn alike(a: &Value<'_>, b: &Value<'_>) -> bool {
     match (a, b) {
         (Value::Double(a), Value::Double(b)) => {
@@ -118,8 +118,8 @@ fn alike(a: &Value<'_>, b: &Value<'_>) -> bool {
     }
 }
 
-/// The cases, by name; `None` where they are not at hand.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+/// Loads the cases by name. Returns `None` if the suite is not available.
+#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
 fn cases() -> Option<BTreeMap<String, Json>> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream/cel-spec");
     if !folder.is_dir() {
@@ -149,7 +149,7 @@ fn cases() -> Option<BTreeMap<String, Json>> {
     Some(cases)
 }
 
-/// The cases that are known to differ, each with its reason. A row may name a whole file or section.
+/// Returns the cases that are known to differ, each with its reason.
 fn known() -> Vec<(String, String)> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/cel-spec/known.md");
     let text = std::fs::read_to_string(path).unwrap();
@@ -182,12 +182,18 @@ fn the_language_gives_what_its_specification_says() {
     let gone = known.iter().filter(|(name, _)| !cases.contains_key(name));
     let gone: Vec<_> = gone.collect();
     println!(
-        "{passed} of {} cases of the specification; {} known to differ",
+        "{passed} of {} conformance cases pass; {} are known to differ",
         cases.len(),
         known.len()
     );
-    assert!(gone.is_empty(), "no such cases: {gone:#?}");
-    assert!(mended.is_empty(), "take these from known.md: {mended:#?}");
+    assert!(
+        gone.is_empty(),
+        "known.md lists cases that do not exist: {gone:#?}"
+    );
+    assert!(
+        mended.is_empty(),
+        "these cases pass, remove them from known.md: {mended:#?}"
+    );
     assert!(
         failed.is_empty(),
         "{} cases fail:\n{}",

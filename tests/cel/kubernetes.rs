@@ -1,5 +1,5 @@
-//! Expressions answered as Kubernetes answers them: the same values, errors where it errs, and
-//! refused where it refuses.
+//! Expressions, compared with results recorded from Kubernetes: the same values, evaluation errors
+//! and compile errors.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 
 const STEPS: u64 = 1_000_000;
 
-/// The variables that the answers were recorded with.
+/// Returns the variables that the results were recorded with.
 fn variables() -> [Declared; 4] {
     ["object", "oldObject", "request", "namespaceObject"].map(|name| Declared {
         name,
@@ -20,7 +20,7 @@ fn variables() -> [Declared; 4] {
     })
 }
 
-/// What the variables are.
+/// Values of the variables.
 struct Given([Json; 4]);
 
 impl<'a> Scope<'a> for &'a Given {
@@ -46,7 +46,8 @@ fn given() -> Given {
     ])
 }
 
-/// What an expression gives: a value with its type, or at which of the two it has none.
+/// Evaluates an expression. Returns the type and value, or an error that names the phase that
+/// failed.
 fn answer(
     environment: &Environment,
     given: &Given,
@@ -54,7 +55,7 @@ fn answer(
 ) -> Result<(String, Json), String> {
     let program = environment
         .compile(expression)
-        .map_err(|refusal| format!("refused: {}", refusal.message))?;
+        .map_err(|refusal| format!("compile error: {}", refusal.message))?;
     let mut budget = Budget::new(STEPS);
     let value = program
         .evaluate(&given, &mut budget)
@@ -63,7 +64,7 @@ fn answer(
     Ok((value.type_name().to_owned(), json))
 }
 
-/// Whether a value is the one that was recorded.
+/// Whether a value equals the recorded one.
 fn same(expected: &Json, value: &Json, kind: &str) -> bool {
     match (expected, value) {
         (Json::String(text), _) if text.starts_with('<') && text.ends_with('>') => {
@@ -92,17 +93,21 @@ fn same(expected: &Json, value: &Json, kind: &str) -> bool {
     }
 }
 
-/// How we answer otherwise; `None` where we agree.
+/// Describes how firebreak's result differs from the recorded one; `None` if they agree.
 fn difference(case: &Json, ours: &Result<(String, Json), String>) -> Option<String> {
     match (case["kind"].as_str().unwrap(), ours) {
         ("value", Ok((kind, value))) => {
             let expected = &case["value"];
             let alike = case["type"] == json!(kind) && same(expected, value, kind);
-            (!alike).then(|| format!("{expected} there, {value} ({kind}) here"))
+            (!alike).then(|| format!("Kubernetes: {expected}, firebreak: {value} ({kind})"))
         }
-        ("value", Err(why)) => Some(format!("{} there, {why}", case["value"])),
-        ("compileError", Ok((_, value))) => Some(format!("refused there, {value} here")),
-        ("evalError", Ok((_, value))) => Some(format!("an error there, {value} here")),
+        ("value", Err(why)) => Some(format!("Kubernetes: {}, firebreak: {why}", case["value"])),
+        ("compileError", Ok((_, value))) => {
+            Some(format!("Kubernetes: compile error, firebreak: {value}"))
+        }
+        ("evalError", Ok((_, value))) => {
+            Some(format!("Kubernetes: evaluation error, firebreak: {value}"))
+        }
         _ => None,
     }
 }
@@ -133,7 +138,9 @@ fn expressions_give_what_kubernetes_gives() {
         cases += 1;
         early += usize::from(
             case["kind"] == "compileError"
-                && ours.as_ref().is_err_and(|why| why.starts_with("refused")),
+                && ours
+                    .as_ref()
+                    .is_err_and(|why| why.starts_with("compile error")),
         );
         match (difference(&case, &ours), known.contains_key(expression)) {
             (None, true) => agreed.push(expression.to_owned()),
@@ -142,19 +149,22 @@ fn expressions_give_what_kubernetes_gives() {
         }
     }
     println!(
-        "{} of {cases} expressions as Kubernetes answers them; {early} of its compile errors at compile time",
+        "{} of {cases} expressions match Kubernetes; {early} of its compile errors are caught at compile time",
         cases - unknown.len() - known.len()
     );
-    assert!(agreed.is_empty(), "take these from known.md: {agreed:#?}");
+    assert!(
+        agreed.is_empty(),
+        "these expressions match, remove them from known.md: {agreed:#?}"
+    );
     assert!(
         unknown.is_empty(),
-        "{} answers differ:\n  {}",
+        "{} results differ:\n  {}",
         unknown.len(),
         unknown.join("\n  ")
     );
 }
 
-/// Pieces that URLs are made of.
+/// Fragments from which random URLs are built.
 const PIECES: &[&str] = &[
     "http",
     "://",
@@ -188,7 +198,7 @@ const PIECES: &[&str] = &[
     "fe80::1%25en0",
 ];
 
-/// `isURL` tells a reader apart from its reasons, which `format.uri()` gives in Go's words.
+/// `isURL` only accepts or rejects, while `format.uri()` separately produces Go's error messages.
 #[test]
 fn the_two_readings_of_a_url_agree() {
     let text = Declared {

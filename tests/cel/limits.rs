@@ -1,11 +1,11 @@
-//! No expression takes more stack, steps or memory than it may, whatever it says.
+//! No expression can exceed its limits on stack, steps or memory.
 
 use firebreak::cel::{Answer, Budget, Declared, Environment, Failure, LONGEST, Scope, Value};
 use serde_json::{Value as Json, json};
 
 const STEPS: u64 = 1_000_000;
 
-/// What the threads of the server have. The main thread has more.
+/// Stack size of the server's threads. The main thread has more.
 const STACK: usize = 2 << 20;
 
 struct Given(Json);
@@ -26,7 +26,8 @@ fn environment() -> Environment {
     Environment::new(&[], &[object])
 }
 
-/// What an expression gives, as text, or why nothing, on a stack as the server has it.
+/// Evaluates an expression on a thread with the server's stack size. Returns the formatted value or
+/// error.
 fn outcome(expression: String, object: Json) -> Result<String, String> {
     let run = move || {
         let given = Given(object);
@@ -40,10 +41,10 @@ fn outcome(expression: String, object: Json) -> Result<String, String> {
             .map_err(|failure| failure.to_string())
     };
     let thread = std::thread::Builder::new().stack_size(STACK).spawn(run);
-    thread.unwrap().join().expect("no panic")
+    thread.unwrap().join().expect("evaluation should not panic")
 }
 
-/// Texts that are nested, or chained, as often as they are asked to be.
+/// Prefix, middle and suffix. The prefix and suffix are repeated to nest or chain an expression.
 const MONSTERS: &[(&str, &str, &str)] = &[
     ("(", "a", ")"),
     ("[", "1", "]"),
@@ -105,12 +106,15 @@ fn nothing_is_nested_so_deep_that_it_takes_the_stack() {
 fn what_is_nested_no_deeper_than_it_may_be_has_a_value() {
     let chain = |size: usize| outcome(format!("1{}", "+1".repeat(size)), json!({}));
     assert_eq!(chain(127), Ok("Int(128)".to_owned()));
-    assert_eq!(chain(128), Err("nested deeper than 128".to_owned()));
+    assert_eq!(
+        chain(128),
+        Err("expression exceeds the maximum nesting depth of 128".to_owned())
+    );
     let nested = |size: usize| outcome("[".repeat(size) + "1" + &"]".repeat(size), json!({}));
     assert!(nested(60).is_ok());
     assert_eq!(
         nested(70),
-        Err("brackets are nested deeper than 64".to_owned())
+        Err("brackets exceed the maximum nesting depth of 64".to_owned())
     );
     let folds = |size: usize| {
         let text = "[1].map(x, ".repeat(size) + "x" + &")".repeat(size);
@@ -135,7 +139,7 @@ fn an_object_that_is_nested_deep_is_compared_and_written() {
     );
 }
 
-/// Expressions that would take very long, or very much memory.
+/// Expressions that would take too much time or memory.
 const BOMBS: &[&str] = &[
     "lists.range(1000000000).size() > 0",
     "lists.range(2000).all(x, lists.range(2000).all(y, x + y >= 0))",
@@ -158,7 +162,7 @@ const BOMBS: &[&str] = &[
 fn what_would_take_too_long_is_stopped_and_never_true() {
     let object = json!(["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11"]);
     for bomb in BOMBS {
-        // Beside what is true, the cost is still too high.
+        // `|| true` does not absorb the cost error.
         let hidden = format!("({bomb}) || true");
         for expression in [*bomb, &hidden] {
             let found = outcome(expression.to_owned(), object.clone());
@@ -185,7 +189,7 @@ fn the_same_expression_always_costs_the_same() {
     assert!(seen.windows(2).all(|pair| pair[0] == pair[1]), "{seen:?}");
 }
 
-/// Words that expressions are made of, and some that they are not.
+/// Valid and invalid tokens for random expressions.
 const WORDS: &[&str] = &[
     "a",
     "b",
@@ -264,5 +268,5 @@ fn words_in_any_order_have_a_value_or_none() {
             let _ = program.blame(&&given, &mut Budget::new(10_000));
         }
     }
-    assert!(compiled > 100, "only {compiled} of them are expressions");
+    assert!(compiled > 100, "only {compiled} token sequences compiled");
 }

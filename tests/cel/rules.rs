@@ -1,4 +1,5 @@
-//! What rules may name: every field has an example, and every example is a rule that can be evaluated.
+//! Variables and fields of rules: each has an example, and each example is a rule that can be
+//! evaluated.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 use crate::judge::policies::example_cluster;
 use crate::judge::spec::objects;
 
-/// Everything that is declared: what it belongs to, its name, and its example.
+/// Returns the parent type, name and example of every declared field and variable.
 fn declared() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     let fields = SHAPES.iter().flat_map(|shape| {
         let fields = shape.fields.iter();
@@ -39,7 +40,10 @@ fn every_example_is_a_rule_that_names_what_it_shows() {
 fn everything_declared_says_what_it_is_and_is_declared_once() {
     let mut seen = BTreeSet::new();
     for (shape, name, _) in declared() {
-        assert!(seen.insert((shape, name)), "{shape}.{name} twice");
+        assert!(
+            seen.insert((shape, name)),
+            "{shape}.{name} is declared twice"
+        );
     }
     let says = SHAPES.iter().map(|shape| (shape.name, shape.says));
     let fields = SHAPES
@@ -56,7 +60,7 @@ fn everything_declared_says_what_it_is_and_is_declared_once() {
 
 const NOW: &str = "2026-11-24T12:00:00Z";
 
-/// A world in which as much as possible is known.
+/// Returns an inventory with as many fields populated as possible.
 fn world() -> Inventory {
     let mut all = example_cluster();
     all.extend(objects(
@@ -84,7 +88,7 @@ fn world() -> Inventory {
     inventory.with_live(live)
 }
 
-/// Experiments that between them have every field.
+/// Returns experiments that together populate every field.
 fn experiments() -> Vec<Object> {
     objects(
         r#"
@@ -139,7 +143,7 @@ fn request(object: &Object) -> Request {
     }
 }
 
-/// Asks for the value of an expression about an object in this world.
+/// Evaluates an expression for an object in this inventory.
 fn asked(expression: &str, object: &Object, world: &Inventory) -> Result<Value, String> {
     let experiment = fault::read(object, world.surroundings()).unwrap().unwrap();
     let blast = measure(&experiment, world);
@@ -156,7 +160,7 @@ fn every_example_can_be_evaluated() {
         for (shape, name, example) in declared() {
             match asked(example, &object, &world) {
                 Ok(Value::Bool(_)) => {}
-                // What is null where it is not known, and compared all the same.
+                // These fields are null if unknown, and their examples compare them anyway.
                 Err(error)
                     if error.contains("null") && ["lag", "age", "duration"].contains(&name) => {}
                 other => panic!(
@@ -170,7 +174,7 @@ fn every_example_can_be_evaluated() {
 
 #[test]
 fn a_record_has_what_is_declared_and_of_that_type() {
-    // What a record has is told by its view; what it may have, by its shape.
+    // A record's view produces its actual fields, and its shape declares the allowed ones.
     let world = world();
     for object in experiments() {
         for variable in ["request", "namespaceObject", "experiment", "blast"] {
@@ -185,7 +189,7 @@ fn a_record_has_what_is_declared_and_of_that_type() {
     }
 }
 
-/// Asserts that a value is of the type that these words declare.
+/// Asserts that `value` has the declared type `kind`.
 fn fits(path: &str, kind: &str, value: &Value) {
     let inner = |word: &str| {
         let rest = kind.strip_prefix(word)?.strip_prefix('(')?;
@@ -216,7 +220,7 @@ fn fits(path: &str, kind: &str, value: &Value) {
         "duration" | "timestamp" => value.is_null() || value.is_string(),
         shape => {
             let shape = SHAPES.iter().find(|it| it.name == shape);
-            let shape = shape.unwrap_or_else(|| panic!("{path}: no type {kind}"));
+            let shape = shape.unwrap_or_else(|| panic!("{path}: unknown type {kind}"));
             for (name, value) in value.as_object().into_iter().flatten() {
                 let field = shape.fields.iter().find(|it| it.name == *name);
                 let field = field.unwrap_or_else(|| panic!("{path}.{name} is not declared"));
@@ -225,7 +229,7 @@ fn fits(path: &str, kind: &str, value: &Value) {
             value.is_object() || value.is_null()
         }
     };
-    assert!(fine, "{path} is no {kind}: {value}");
+    assert!(fine, "{path} is not of type {kind}: {value}");
 }
 
 fn policy(spec: &Value) -> Object {
@@ -272,7 +276,7 @@ fn variables_are_nested_together_as_deep_as_an_expression() {
     PolicySet::compile(&[policy(&chain(20))]).unwrap();
     let told = refused(&chain(64));
     assert!(
-        told.contains("deep with the variables that it reads"),
+        told.contains("levels deep, including the variables it reads"),
         "{told}"
     );
 }
@@ -287,7 +291,7 @@ fn a_policy_has_at_most_64_of_each() {
         PolicySet::compile(&[policy(&json!({list: many(64)}))]).unwrap();
         let told = refused(&json!({list: many(65)}));
         assert!(
-            told.ends_with(&format!("spec.{list}: 65 of them, expected at most 64")),
+            told.ends_with(&format!("spec.{list}: 65 entries, expected at most 64")),
             "{told}"
         );
     }
@@ -330,14 +334,14 @@ fn what_there_is_not_is_null_and_what_is_unknown_or_too_costly_is_an_error() {
     let node = Object::new(json!({"apiVersion": "v1", "kind": "Node"})).unwrap();
     let (request, world) = (request(&node), world());
     let case = (&request, &world, NOW.parse().unwrap());
-    let why = "it is no chaos";
+    let why = "not a chaos object";
     let facts = Facts::new(case, Err(why.to_owned()), Err(why.to_owned()));
     assert_eq!(ask("namespaceObject", &facts), Ok(Value::Null));
     let error = ask("experiment.dormant", &facts).unwrap_err();
     assert!(
-        error.starts_with("experiment is not known: it is no chaos"),
+        error.starts_with("experiment is unavailable: not a chaos object"),
         "{error}"
     );
     let slow = "lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))";
-    assert_eq!(ask(slow, &facts).unwrap_err(), "it costs more than it may");
+    assert_eq!(ask(slow, &facts).unwrap_err(), "cost limit exceeded");
 }

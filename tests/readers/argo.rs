@@ -1,4 +1,4 @@
-//! Workflows of Argo that are made to be too much: reading them ends, and hides nothing.
+//! Oversized and recursive Argo Workflows: reading always terminates, and never overlooks chaos.
 
 use firebreak::fault::{self, Experiment, Surroundings, Unreadable};
 use firebreak::object::Object;
@@ -27,7 +27,7 @@ fn chaos_behind_more_templates_than_anybody_looks_through_is_refused() {
     assert_eq!(read(&json!({"templates": templates})), Ok(None));
     templates.push(kill("last"));
     let refused = read(&json!({"templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "more than can be looked through");
+    assert_eq!(refused.found, "too large to analyze");
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn copies_of_copies_of_copies_end() {
     let mut templates: Vec<Value> = (0..4).map(level).collect();
     templates.push(kill("t4"));
     let refused = read(&json!({"entrypoint": "t0", "templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "more than can be looked through");
+    assert_eq!(refused.found, "too large to analyze");
 }
 
 #[test]
@@ -87,5 +87,5 @@ fn a_step_that_calls_without_end_is_one_that_runs_without_bound() {
         kill("k")
     ]);
     let refused = read(&json!({"entrypoint": "main", "templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "more than can be looked through");
+    assert_eq!(refused.found, "too large to analyze");
 }

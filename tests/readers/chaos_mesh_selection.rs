@@ -1,4 +1,4 @@
-//! Selections of Chaos Mesh, against what its own code answered.
+//! Chaos Mesh selectors, compared with results recorded from Chaos Mesh's own code.
 
 use std::collections::BTreeSet;
 
@@ -9,11 +9,11 @@ use firebreak::object::{Field, Object};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// One recorded answer.
+/// A recorded result.
 #[derive(Debug, Deserialize)]
 struct Answer {
     #[serde(rename = "in")]
-    asked: Asked,
+    input: Asked,
     pods: Option<Vec<String>>,
     hits: Option<usize>,
     error: Option<String>,
@@ -46,12 +46,12 @@ impl Answer {
         self.pods.as_deref().unwrap_or_default()
     }
 
-    /// The one thing read otherwise: a field that cannot be selected by stays unnoticed when the
+    /// The one known difference: Chaos Mesh ignores an unsupported field selector if the namespace
     /// filter leaves no namespace to list.
     fn is_unnoticed_field(&self) -> bool {
         let fields = ["spec.foo", "metadata.labels.app"];
-        let named = &self.asked.selector["fieldSelectors"];
-        self.asked.filter_namespace
+        let named = &self.input.selector["fieldSelectors"];
+        self.input.filter_namespace
             && self.listed().is_empty()
             && fields.iter().any(|field| named.get(field).is_some())
     }
@@ -94,7 +94,7 @@ fn candidates_are_those_that_chaos_mesh_selects() {
         {
             continue;
         }
-        match answer.asked.selection() {
+        match answer.input.selection() {
             Ok(selection) => {
                 let candidates = world.select(&selection, View::Now);
                 let expected: BTreeSet<String> = answer.listed().iter().cloned().collect();
@@ -117,9 +117,9 @@ fn what_chaos_mesh_refuses_is_refused() {
     for answer in answers() {
         let Some(error) = &answer.error else { continue };
         let refused = if error.starts_with("mode: ") {
-            answer.asked.mode().is_err()
+            answer.input.mode().is_err()
         } else {
-            let selection = answer.asked.selection();
+            let selection = answer.input.selection();
             selection.map_or(true, |selection| world.select(&selection, View::Now).fails)
         };
         assert!(refused, "{answer:?}");
@@ -131,7 +131,7 @@ fn hits_are_what_the_mode_draws() {
     let mut checked = 0;
     for answer in answers() {
         let Some(hits) = answer.hits else { continue };
-        let mode = answer.asked.mode();
+        let mode = answer.input.mode();
         let mode = mode.unwrap_or_else(|error| panic!("{error}: {answer:?}"));
         let listed = answer.listed().len();
         let drawn = (mode.fewest_draws(listed), mode.most_draws(listed));
@@ -145,7 +145,7 @@ fn hits_are_what_the_mode_draws() {
 fn later_a_selection_only_widens() {
     let world = world();
     for answer in answers() {
-        let Ok(selection) = answer.asked.selection() else {
+        let Ok(selection) = answer.input.selection() else {
             continue;
         };
         let now = world.select(&selection, View::Now);

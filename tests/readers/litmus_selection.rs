@@ -1,4 +1,4 @@
-//! Selections of Litmus, against what its own code answered.
+//! Litmus selectors, compared with results recorded from Litmus's own code.
 
 use std::collections::BTreeSet;
 
@@ -8,11 +8,11 @@ use firebreak::object::Object;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// One recorded answer.
+/// A recorded result.
 #[derive(Debug, Deserialize)]
 struct Answer {
     #[serde(rename = "in")]
-    asked: Asked,
+    input: Asked,
     hits: usize,
     reachable: Vec<String>,
     error: Option<String>,
@@ -29,7 +29,7 @@ struct Asked {
 }
 
 impl Asked {
-    /// An engine whose variables say the same.
+    /// Builds a ChaosEngine with these environment variables.
     fn engine(&self) -> Object {
         let mut env = vec![
             json!({"name": "TARGET_PODS", "value": self.target_pods}),
@@ -79,7 +79,7 @@ fn world() -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// The names without their namespaces.
+/// Strips the namespace from each name.
 fn bare(names: &BTreeSet<String>) -> BTreeSet<&str> {
     names
         .iter()
@@ -87,7 +87,7 @@ fn bare(names: &BTreeSet<String>) -> BTreeSet<&str> {
         .collect()
 }
 
-/// What the target of an experiment selects, `namespace/name`, and the most that it hits.
+/// Returns the target's candidates as `namespace/name`, and the maximum number of hits.
 fn selected(target: &Target, world: &Inventory) -> (BTreeSet<String>, usize) {
     let candidates = world.select(&target.selection, View::Now);
     let name = |id| format!("{}/{}", world.pod(id).namespace, world.pod(id).name);
@@ -100,9 +100,9 @@ fn what_is_selected_is_what_litmus_selected() {
     let world = world();
     let mut agreed = 0;
     for answer in answers().iter().filter(|answer| answer.error.is_none()) {
-        let (found, hits) = selected(&answer.asked.target().unwrap(), &world);
+        let (found, hits) = selected(&answer.input.target().unwrap(), &world);
         let expected: BTreeSet<String> = answer.reachable.iter().cloned().collect();
-        // Of two pods with one name Litmus keeps the one it finds first; it might be either.
+        // Of two pods with the same name Litmus uses the first it finds, which could be either.
         assert!(found.is_superset(&expected), "{answer:?} {found:?}");
         assert_eq!(bare(&found), bare(&expected), "{answer:?}");
         assert_eq!(hits, answer.hits, "{answer:?}");
@@ -116,7 +116,7 @@ fn where_litmus_fails_nothing_is_read_or_a_superset() {
     let world = world();
     let mut failed = 0;
     for answer in answers().iter().filter(|answer| answer.error.is_some()) {
-        if let Ok(target) = answer.asked.target() {
+        if let Ok(target) = answer.input.target() {
             let (found, _) = selected(&target, &world);
             let expected: BTreeSet<String> = answer.reachable.iter().cloned().collect();
             assert!(found.is_superset(&expected), "{answer:?} {found:?}");
@@ -130,10 +130,10 @@ fn where_litmus_fails_nothing_is_read_or_a_superset() {
 fn only_numbers_that_go_misreads_are_refused() {
     let misread = ["1.5", " 50", "50%", "abc", "-5", "99999999999999999999"];
     for answer in answers().iter().filter(|answer| answer.error.is_none()) {
-        let experiment = answer.asked.read().unwrap();
-        let named = !answer.asked.target_pods.is_empty();
-        let odd = misread.contains(&answer.asked.pods_affected_perc.as_str());
-        // Of named pods no percentage is asked for.
+        let experiment = answer.input.read().unwrap();
+        let named = !answer.input.target_pods.is_empty();
+        let odd = misread.contains(&answer.input.pods_affected_perc.as_str());
+        // The percentage is ignored if pods are named.
         assert_eq!(!experiment.refusals.is_empty(), odd && !named, "{answer:?}");
     }
 }
@@ -142,14 +142,14 @@ fn only_numbers_that_go_misreads_are_refused() {
 fn what_litmus_refuses_is_refused_or_more() {
     let refused = |answer: &&Answer| {
         let error = answer.error.as_deref().unwrap_or_default();
-        error.starts_with("found '='") || answer.asked.targets.is_empty() && !error.is_empty()
+        error.starts_with("found '='") || answer.input.targets.is_empty() && !error.is_empty()
     };
     let answers = answers();
     let mut seen = 0;
     for answer in answers.iter().filter(refused) {
         seen += 1;
-        if answer.asked.target_pods.is_empty() {
-            assert!(answer.asked.target().is_err(), "{answer:?}");
+        if answer.input.target_pods.is_empty() {
+            assert!(answer.input.target().is_err(), "{answer:?}");
         }
     }
     assert!(seen > 30, "{seen}");

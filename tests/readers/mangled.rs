@@ -1,4 +1,4 @@
-//! Objects with something odd in any place: whatever they say, reading them ends in an answer.
+//! Objects with an unexpected value in each field in turn: reading always returns a result.
 
 use firebreak::fault::{self, Surroundings};
 use firebreak::object::Object;
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::judge::spec::given_objects;
 
-/// What stands where something else should.
+/// Returns unexpected values to substitute for valid ones.
 pub(crate) fn oddities() -> Vec<Value> {
     let long = "9".repeat(400);
     vec![
@@ -29,7 +29,7 @@ pub(crate) fn oddities() -> Vec<Value> {
     ]
 }
 
-/// The paths of all values inside `value`.
+/// Appends the JSON pointers of all values inside `value` to `paths`.
 pub(crate) fn places(value: &Value, path: &str, places: &mut Vec<String>) {
     places.push(path.to_owned());
     let mut below = |key: &str, value: &Value| {
@@ -64,7 +64,7 @@ fn an_odd_object_is_answered_and_stays_a_chaos_object() {
                 *value.pointer_mut(path).unwrap() = oddity.clone();
                 let mangled = Object::new(value).unwrap();
                 let chaos = is_chaos(&mangled);
-                // An object of a chaos tool stays one, whatever its spec says.
+                // An object of a chaos tool remains a chaos object, whatever its spec contains.
                 assert!(!of_tool || chaos == before);
                 read += 1;
             }

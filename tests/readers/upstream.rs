@@ -1,5 +1,5 @@
-//! Manifests of the tools themselves, where they are at hand: each is read without an error, but
-//! for those that the tool itself would refuse.
+//! The chaos tools' own manifests, if they are available. Each must be readable, unless the tool
+//! itself would reject it.
 
 use std::path::{Path, PathBuf};
 
@@ -7,11 +7,11 @@ use firebreak::fault::{self, Lifetime, Surroundings};
 use firebreak::object::Object;
 use firebreak::yaml;
 
-/// A document that may not be read: a part of its path, and why.
+/// A document that is expected to be unreadable: part of its path, and the reason.
 type Refused = (&'static str, &'static str);
 
-/// The manifests of `tool`; `None` where they are not at hand.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+/// Loads the manifests of `tool`. Returns `None` if they are not available.
+#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
 fn manifests(tool: &str) -> Option<Vec<(PathBuf, Object)>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
     let directory = root.join(tool);
@@ -40,10 +40,10 @@ fn files(directory: &Path) -> Vec<PathBuf> {
     paths.into_iter().flat_map(found).collect()
 }
 
-/// Files of which a document cannot be read, and why.
+/// Files that contain an invalid YAML document, and the expected error.
 const REFUSED: &[Refused] = &[(
     "portal_2a_litmus_crds.yaml",
-    "a quoted text goes on in this line, expected deeper indentation than its key has",
+    "quoted string continues on this line, expected deeper indentation than its key",
 )];
 
 fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
@@ -61,7 +61,7 @@ fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
         .collect()
 }
 
-/// Reads every chaos object of a tool; the number that was read.
+/// Reads every chaos object of a tool, and returns how many were read.
 fn read_all(tool: &str, refused: &[Refused]) -> Option<usize> {
     let mut read = 0;
     for (path, object) in manifests(tool)? {
@@ -71,7 +71,7 @@ fn read_all(tool: &str, refused: &[Refused]) -> Option<usize> {
             (Ok(Some(_)), None) => read += 1,
             (Ok(None), None) | (Err(_), Some(_)) => {}
             (Err(error), None) => panic!("{path}: {error}"),
-            (Ok(_), Some((_, why))) => panic!("{path} can be read, although {why}"),
+            (Ok(_), Some((_, why))) => panic!("{path} was read, but should have failed: {why}"),
         }
     }
     Some(read)
@@ -93,9 +93,9 @@ fn what_the_tools_bring_along_is_no_chaos() {
     }
 }
 
-const UNTARGETED: &str = "its author left the target empty";
+const UNTARGETED: &str = "the target is empty";
 
-/// The published engines that name no target: Litmus refuses to run them too.
+/// Published engines without a target, which Litmus also refuses to run.
 const WITHOUT_TARGET: &[Refused] = &[
     ("engines/disk-fill.yaml", UNTARGETED),
     ("engines/pod-", UNTARGETED),
@@ -156,7 +156,7 @@ fn every_engine_of_litmus_is_read_by_the_published_definitions() {
     }
 }
 
-/// The published faults, and how many seconds their programs take where nothing says so.
+/// Published faults, and the default duration in seconds that is built into each.
 const PUBLISHED: &[(&str, u64)] = &[
     ("aws-az-chaos", 30),
     ("aws-ssm-chaos-by-id", 60),
@@ -213,7 +213,7 @@ const PUBLISHED: &[(&str, u64)] = &[
     ("vmware-vm-poweroff", 30),
 ];
 
-/// An engine that says nothing but whom it hits.
+/// Builds an engine that specifies only its target.
 fn silent_engine(name: &str) -> Object {
     let env = serde_json::json!([{"name": "TARGET_PODS", "value": "pg-0"}]);
     Object::new(serde_json::json!({
@@ -246,7 +246,7 @@ fn the_hub_of_litmus_is_our_table() {
     for (_, definition) in &definitions {
         let name = definition.reference().name.as_str();
         let program = PUBLISHED.iter().find(|(published, _)| *published == name);
-        let (_, program) = program.unwrap_or_else(|| panic!("{name} has no row"));
+        let (_, program) = program.unwrap_or_else(|| panic!("{name} is missing from PUBLISHED"));
         let env = definition.spec().get("definition").get("env");
         let set = env.items().unwrap().into_iter().find_map(|item| {
             let is_it = item.get("name").text() == Ok(Some("TOTAL_CHAOS_DURATION"));
@@ -259,7 +259,7 @@ fn the_hub_of_litmus_is_our_table() {
         assert_eq!(
             seconds(name, Surroundings::NONE),
             ends.then_some(alone),
-            "{name} alone"
+            "{name} without its ChaosExperiment"
         );
         let around = Surroundings::of(std::slice::from_ref(definition));
         let defined = set.unwrap_or(*program) * stretch;

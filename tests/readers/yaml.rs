@@ -1,12 +1,12 @@
-//! YAML and JSON mean what kubectl makes of them, every field keeps its place, and no text, however
-//! hostile, costs more than its bound.
+//! YAML and JSON are parsed as kubectl parses them, every field retains its position, and hostile
+//! input stays within resource limits.
 
 use std::fmt::Write as _;
 
 use firebreak::yaml::{self, Document, SyntaxError};
 use serde_json::{Value, json};
 
-/// A manifest with a little of everything.
+/// A manifest that uses a range of YAML syntax.
 pub(crate) const POD_CHAOS: &str = "\
 # Source: chart/templates/kill.yaml
 apiVersion: chaos-mesh.org/v1alpha1
@@ -39,10 +39,10 @@ fn values(text: &str) -> Vec<Value> {
     documents(text).into_iter().map(value).collect()
 }
 
-/// The only error of a text, with its place in front.
+/// Returns the only error in `text`, prefixed with its position.
 fn error(text: &str) -> String {
     let mut errors = documents(text).into_iter().filter_map(Result::err);
-    let error = errors.next().expect("an error").to_string();
+    let error = errors.next().expect("expected an error").to_string();
     assert!(errors.next().is_none(), "more than one error in {text:?}");
     error
 }
@@ -181,36 +181,36 @@ fn long_runs_of_comments_are_no_obstacle() {
 fn what_is_malformed_names_its_place_and_what_was_expected() {
     let cases = [
         ("a: 1\nb: [1,\n", "2:4: unclosed bracket"),
-        ("a: 1\na: 2\n", "2:1: key \"a\" is written twice in one map"),
-        (
-            "yes: 1\ntrue: 2\n",
-            "2:1: key \"true\" is written twice in one map",
-        ),
-        (
-            "{\"a\": 1,\n \"a\": 2}",
-            "2:2: key \"a\" is written twice in one map",
-        ),
+        ("a: 1\na: 2\n", "2:1: duplicate key \"a\""),
+        ("yes: 1\ntrue: 2\n", "2:1: duplicate key \"true\""),
+        ("{\"a\": 1,\n \"a\": 2}", "2:2: duplicate key \"a\""),
         ("{\"a\": 1,\n \"b\" 2}", "2:6: expected `:`"),
-        ("a: *b\n", "1:4: an alias without an anchor, expected &name"),
+        (
+            "a: *b\n",
+            "1:4: alias of an undefined anchor, expected &name",
+        ),
         (
             "a: &a [*a]\n",
-            "1:8: the alias refers to a value that contains it",
+            "1:8: alias refers to a value that contains the alias",
         ),
         (
             "a: &a\n  <<: *a\n",
-            "2:7: the alias refers to a value that contains it",
+            "2:7: alias refers to a value that contains the alias",
         ),
-        ("<<: 1\n", "1:5: the value of <<, expected a map"),
+        ("<<: 1\n", "1:5: invalid value for <<, expected a map"),
         ("~: 1\n", "1:1: null as a key, expected a string"),
         ("? [a]\n: 1\n", "1:3: a list as a key, expected a string"),
-        ("a: .nan\n", "1:4: .nan, expected a number JSON can hold"),
-        ("a: !!int x\n", "1:10: \"x\", expected a whole number"),
+        ("a: .nan\n", "1:4: .nan, expected a finite number"),
+        (
+            "a: !!int x\n",
+            "1:10: \"x\" does not match its tag, expected an integer",
+        ),
         (
             "a: !!binary eA==\n",
-            "1:13: tag !!binary, expected the text itself",
+            "1:13: unsupported tag !!binary, expected a plain string",
         ),
-        ("a: b: c\n", "1:5: a second ': ' in one line"),
-        ("a:\n\t- b\n", "2:2: a tab as indentation"),
+        ("a: b: c\n", "1:5: second ': ' on one line"),
+        ("a:\n\t- b\n", "2:2: tab used for indentation"),
         ("a: x\0b\n", "1:5: character U+0000"),
         ("# x\u{2028}a: 1\nb: 2", "1:4: character U+2028"),
     ];
@@ -227,7 +227,7 @@ fn a_chart_that_was_not_rendered_says_so() {
     assert!(error(whole).starts_with("3:1: template placeholder \"{{- if .Values.on }}\""));
     assert!(error(value).starts_with("3:9: template placeholder \"{{ .Release.Name }}\""));
     assert!(error(value).ends_with("render the chart with `helm template` first"));
-    // Argo fills these in itself.
+    // Argo substitutes these itself.
     assert_eq!(values("a: 'x-{{workflow.name}}'").len(), 1);
 }
 
@@ -240,7 +240,7 @@ fn a_broken_document_hides_no_other() {
     assert_eq!(outcomes, [true, false, true]);
 }
 
-/// `levels` anchors, each of which is used nine times in the next one.
+/// Builds a document with `levels` anchors, each of which is used nine times in the next.
 fn bomb(levels: u32, node: &str) -> String {
     let mut text = format!("a0: &a0 {node}\n");
     for level in 1..=levels {
@@ -272,7 +272,8 @@ fn aliases_multiply_no_further_than_their_bound() {
     }
     let text = format!("{{k: '{}'}}", "x".repeat(1 << 20));
     assert!(error(&bomb(2, &text)).contains("8 MiB of text"));
-    // Nested anchors multiply without any alias: each holds all below it.
+    // Nested anchors multiply even without aliases, because each stores a copy of everything below
+    // it.
     let nested = format!(
         "{}{}{}",
         "&a [".repeat(120),
@@ -297,7 +298,8 @@ fn depth_and_size_are_bounded() {
         let text = format!("{}1{}", open.repeat(200_000), close.repeat(200_000));
         let error = error(&text);
         assert!(
-            error.contains("nested more than 128 levels") || error.contains("where a key belongs")
+            error.contains("nested more than 128 levels")
+                || error.contains("invalid key, expected a string in double quotes")
         );
     }
     let through_aliases = format!(
@@ -313,12 +315,12 @@ fn depth_and_size_are_bounded() {
     let refused = outcomes[0].as_ref().unwrap_err().to_string();
     assert_eq!(
         refused,
-        "1:1: a document of 3145732 bytes, expected no more than 3145728"
+        "1:1: document is 3145732 bytes, expected at most 3145728"
     );
     assert!(outcomes[1].is_ok());
 }
 
-/// A text with one to four small accidents.
+/// Applies one to four small random edits to `text`.
 fn accident(random: &mut fastrand::Rng, text: &str) -> String {
     const PIECES: [&str; 36] = [
         "'",
@@ -392,6 +394,6 @@ fn no_accident_makes_it_panic() {
     }
     assert!(
         read > 1000 && refused > 1000,
-        "{read} read, {refused} refused"
+        "{read} parsed, {refused} rejected"
     );
 }

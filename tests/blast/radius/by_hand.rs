@@ -1,4 +1,4 @@
-//! What random cases prove, once more in cases that can be read.
+//! Readable examples of the properties that the random cases check.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,8 +12,8 @@ use firebreak::inventory::{Active, Inventory, Origin, Quorum};
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
-/// A cluster of PostgreSQL: `pg-0` is the primary, `pg-1` and `pg-2` follow, each on its node, and
-/// the primary has a budget of its own. Beside it a Job, which is done.
+/// Returns a PostgreSQL cluster with primary `pg-0` and standbys `pg-1` and `pg-2`, each on its own
+/// node, a PDB for the primary, and the pod of a completed Job.
 fn postgres() -> Vec<Value> {
     let pod = |name: &str, phase: &str, labels: &Value, owner: &Value| {
         let metadata = json!({"name": name, "namespace": "db", "labels": labels,
@@ -49,14 +49,14 @@ fn inventory() -> Inventory {
     )
 }
 
-/// The cluster, and these as well.
+/// Returns an inventory of the PostgreSQL cluster plus `more`.
 fn inventory_with(more: impl IntoIterator<Item = Value>) -> Inventory {
     let mut objects = postgres();
     objects.extend(more);
     Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded)
 }
 
-/// All pods of these names.
+/// Returns a target that hits all pods with these names.
 fn named(names: &[&str]) -> Target {
     let query = PodQuery {
         names: Some(names.iter().map(|&name| name.to_owned()).collect()),
@@ -121,7 +121,7 @@ fn radius(faults: Vec<Fault>) -> BlastRadius {
     measure(&experiment(faults), &inventory())
 }
 
-/// What the faults do to the cluster.
+/// Returns the impact of the faults on the PostgreSQL cluster.
 fn impact(faults: Vec<Fault>) -> Impact {
     of_cluster(&radius(faults), &inventory())
 }
@@ -129,7 +129,7 @@ fn impact(faults: Vec<Fault>) -> Impact {
 fn of_cluster(radius: &BlastRadius, inventory: &Inventory) -> Impact {
     let mut impacts = radius.impacts.iter();
     let found = impacts.find(|it| inventory.group(it.group).kind == "Cluster");
-    found.expect("the cluster is reached").clone()
+    found.expect("the cluster should be impacted").clone()
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn a_fault_on_the_standbys_counts_with_a_live_one_on_the_primary() {
     assert_eq!(
         (found.lost, found.standbys_left),
         (2, Some(1)),
-        "the records"
+        "only the recorded pod counts"
     );
     assert_eq!(live(&["pg-2"], None).standbys_left, None);
 }
@@ -171,7 +171,7 @@ fn a_fault_on_the_standbys_counts_with_a_live_one_on_the_primary() {
 fn a_partition_inside_a_cluster_is_felt_by_the_budget_of_its_primary() {
     let inside = radius(vec![cut(&["pg-0"], named(&["pg-1", "pg-2"]))]);
     let [budget] = inside.budgets.as_slice() else {
-        panic!("one budget: {:?}", inside.budgets);
+        panic!("expected one PDB: {:?}", inside.budgets);
     };
     assert_eq!((budget.lost, budget.allowed), (1, 0));
     assert!(
@@ -243,9 +243,9 @@ fn members_that_cannot_ask_the_pods_of_the_api_server_are_lost_as_well() {
             &["second", "pg-0", "pg-1"],
             (Effect::Isolated, 2, 2),
         ),
-        // Whoever asks nobody who leads goes on.
+        // A pod that does not use the API server for leader election is only degraded.
         (&["pg-0", "pg-1", "dns"], &["api"], (Effect::Isolated, 2, 2)),
-        // With a member beyond, too, the cut between them tells it.
+        // With a member on the far side too, the partition between members decides the result.
         (members, &["api", "pg-1"], (Effect::Isolated, 2, 2)),
         (members, &["dns"], (Effect::Degraded, 0, 2)),
     ];
@@ -264,13 +264,13 @@ fn members_that_cannot_ask_the_pods_of_the_api_server_are_lost_as_well() {
             "{from:?} {to:?}"
         );
     }
-    // One of two is drawn, which may be the member, and no more than one.
+    // Exactly one of the two pods is drawn, and it may be the member.
     let mut drawn = cut(&["pg-0", "dns"], named(&["api"]));
     if let Aim::Cut { from, .. } = &mut drawn.aim {
         from.mode = Mode::One;
     }
     let found = measure(&experiment(vec![drawn]), &inventory);
-    assert_eq!(found.pods, 2, "one on either side");
+    assert_eq!(found.pods, 2, "one pod on each side");
     let found = of_cluster(&found, &inventory);
     assert_eq!((found.lost, found.hits), (1, 1));
 }
@@ -364,7 +364,7 @@ fn only_what_strikes_again_by_itself_awaits_workloads_without_pods() {
         group.clone_into(&mut kill.object.group);
         measure(&kill, &inventory).faults[0].empty.len()
     };
-    assert_eq!(awaited("apps"), 1, "a workload starts it anew");
+    assert_eq!(awaited("apps"), 1, "a workload restarts the fault");
     assert_eq!(awaited("litmuschaos.io"), 0);
 }
 
@@ -475,7 +475,7 @@ fn stress_on_processor_and_memory_is_one_draw() {
     );
 }
 
-/// The cluster, and on the node of its primary a pod of another namespace.
+/// Returns the PostgreSQL cluster plus a pod from another namespace on the primary's node.
 fn with_a_neighbour(host_network: bool) -> Inventory {
     let mut objects = postgres();
     objects.push(json!({"apiVersion": "v1", "kind": "Pod",
@@ -485,7 +485,7 @@ fn with_a_neighbour(host_network: bool) -> Inventory {
     Inventory::from_objects(&crate::inventory::clusters::read(objects), Origin::Recorded)
 }
 
-/// A fault of that neighbour.
+/// Returns a fault that targets the neighbouring pod.
 fn beside(action: Action, effect: Effect, node_disk: bool) -> Fault {
     let query = PodQuery {
         namespaces: Namespaces::Named(vec!["web".to_owned()]),
@@ -501,7 +501,8 @@ fn beside(action: Action, effect: Effect, node_disk: bool) -> Fault {
     }
 }
 
-/// What a fault of the neighbour does to the cluster: its worst effect, and how many are hit and lost.
+/// Returns the impact of a neighbour's fault on the cluster: worst effect, members hit, members
+/// lost.
 fn felt(host_network: bool, fault: Fault) -> Option<(Effect, u32, u32)> {
     let inventory = with_a_neighbour(host_network);
     let found = measure(&experiment(vec![fault]), &inventory);
@@ -517,7 +518,11 @@ fn a_network_that_a_pod_shares_with_its_node_is_disturbed_for_everything_there()
     assert_eq!(felt(false, loss.clone()), None);
     assert_eq!(felt(true, loss), Some((Effect::Isolated, 1, 1)));
     let by_policy = beside(Action::NetworkPartition, Effect::Isolated, false);
-    assert_eq!(felt(true, by_policy), None, "a NetworkPolicy");
+    assert_eq!(
+        felt(true, by_policy),
+        None,
+        "a NetworkPolicy does not affect the host network"
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! A random case, and simpler ones when it fails.
+//! Random cases, and shrinking of failing ones.
 
 use std::sync::Arc;
 
@@ -9,14 +9,14 @@ use firebreak::inventory::{Active, Inventory};
 use super::faults;
 use super::world::World;
 
-/// A live experiment; its records name pods, and may name one twice.
+/// A live experiment. Its records are pod names and may contain duplicates.
 #[derive(Debug, Clone)]
 pub(super) struct Live {
     experiment: Experiment,
     records: Option<Vec<(String, String)>>,
 }
 
-/// A cluster with what is live in it.
+/// A cluster and its live experiments.
 #[derive(Debug, Clone)]
 pub(super) struct Scene {
     pub(super) world: World,
@@ -24,7 +24,7 @@ pub(super) struct Scene {
 }
 
 impl Scene {
-    /// One with its inventory.
+    /// Generates a random scenario and its inventory.
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
         let (world, inventory) = World::random(rng);
         let live = [0, 0, 1, 1, 2][rng.usize(..5)];
@@ -38,7 +38,7 @@ impl Scene {
         self.in_it(self.world.inventory())
     }
 
-    /// The inventory of the cluster with what is live in it.
+    /// Adds the live experiments to `inventory`.
     fn in_it(&self, inventory: Inventory) -> Inventory {
         let live = self
             .live
@@ -91,7 +91,7 @@ impl Live {
     }
 }
 
-/// A scene and the experiment that is measured in it.
+/// A scenario and the experiment to measure in it.
 #[derive(Debug, Clone)]
 pub(super) struct Case {
     pub(super) scene: Scene,
@@ -99,7 +99,7 @@ pub(super) struct Case {
 }
 
 impl Case {
-    /// The simplest failing case that can be reached by leaving things out one at a time.
+    /// Shrinks the case by removing one element at a time for as long as it still fails.
     pub(super) fn shrink(mut self, fails: impl Fn(&Self) -> bool) -> Self {
         while let Some(less) = self.simpler().into_iter().find(|less| fails(less)) {
             self = less;
@@ -120,7 +120,7 @@ impl Case {
         faults.chain(scenes).collect()
     }
 
-    /// What a reader needs to see the failure again.
+    /// Describes the case in enough detail to reproduce it.
     pub(super) fn told(&self) -> String {
         let objects = self.scene.world.objects.iter();
         let objects: Vec<String> = objects.map(|it| it.value().to_string()).collect();

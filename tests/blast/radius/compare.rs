@@ -1,4 +1,4 @@
-//! What was measured, against what brute force finds.
+//! Compares a measured blast radius with brute force.
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
@@ -11,7 +11,7 @@ use super::oracle::{
     Draw, Pods, SLOWED, State, States, draws, hits, live, most_nodes, set, states,
 };
 
-/// Every difference ends the comparison.
+/// Result of a comparison, which stops at the first difference.
 type Agreement = Result<(), String>;
 
 fn same<T: PartialEq + Debug>(what: &str, found: &T, expected: &T) -> Agreement {
@@ -30,14 +30,14 @@ fn covers<T: PartialOrd + Debug + Copy>(what: &str, found: T, least: T) -> Agree
     ))
 }
 
-/// An experiment in an inventory, as brute force sees it.
+/// Brute-force model of an experiment in an inventory.
 pub(super) struct Truth<'a> {
     experiment: &'a Experiment,
     inventory: &'a Inventory,
     own: Vec<Draw>,
-    /// The experiment's own draws, and those of the live ones.
+    /// Draws of the experiment and of all live experiments.
     all: Vec<Draw>,
-    /// Each fault alone.
+    /// Draws of each fault in isolation.
     alone: Vec<Vec<Draw>>,
     live: Vec<Vec<Draw>>,
     healthy: Pods,
@@ -67,7 +67,7 @@ impl<'a> Truth<'a> {
         }
     }
 
-    /// Whether the blast radius is what brute force finds.
+    /// Checks that the blast radius matches brute force.
     pub(super) fn agrees(&self, found: &BlastRadius) -> Agreement {
         if self.all.iter().any(Draw::spreads) {
             return self.is_within(found);
@@ -81,7 +81,7 @@ impl<'a> Truth<'a> {
         for (at, fault) in self.experiment.faults.iter().enumerate() {
             let alone = hits(&self.alone[at], Pods::MAX);
             let reach = &found.faults[at];
-            same("hits of a fault", &reach.hits, &most(&alone, Pods::MAX))?;
+            same("hits per fault", &reach.hits, &most(&alone, Pods::MAX))?;
             same(
                 "armed",
                 &reach.armed,
@@ -108,7 +108,7 @@ impl<'a> Truth<'a> {
         )
     }
 
-    /// Whether nothing is worse than was measured. Of what whole nodes feel that is a bound.
+    /// Checks that the measurement is an upper bound, which is all it claims for node-wide faults.
     fn is_within(&self, found: &BlastRadius) -> Agreement {
         let candidates = listed(&self.own);
         covers(
@@ -124,7 +124,7 @@ impl<'a> Truth<'a> {
         for group in self.groups(candidates) {
             let mut impacts = found.impacts.iter();
             let Some(impact) = impacts.find(|it| it.group.0 == group) else {
-                return Err(format!("nothing is said of group {group}"));
+                return Err(format!("no impact reported for group {group}"));
             };
             let members = set(&self.inventory.group(impact.group).members);
             let hit = most(&hits(&self.own, members), members);
@@ -168,7 +168,7 @@ impl<'a> Truth<'a> {
         same("remaining", &found.remaining, &(healthy - lost))?;
         if lost > 0 {
             same(
-                "healthy witness",
+                "unhealthy pods in witness",
                 &(set(&found.witness) & !self.healthy),
                 &0,
             )?;
@@ -195,7 +195,7 @@ impl<'a> Truth<'a> {
         same("effects", &found.effects, &effects.into_iter().collect())
     }
 
-    /// What holds for the writer of a database.
+    /// Checks the results for a database's primary and standbys.
     fn database(
         &self,
         found: &Impact,
@@ -251,7 +251,7 @@ impl<'a> Truth<'a> {
         same("budgets", &found, &expected)
     }
 
-    /// These pods, and the members of their databases and workloads.
+    /// Returns these pods plus all members of their databases and workloads.
     fn kin(&self, pods: &[PodId]) -> Pods {
         let groups = pods.iter().map(|id| self.inventory.pod(*id).group);
         groups.fold(set(pods), |kin, id| {
@@ -271,7 +271,7 @@ fn most(states: &States, counted: Pods) -> u32 {
     lost.max().unwrap_or(0)
 }
 
-/// A witness is as large as what it shows, and within what one joint draw does.
+/// Checks that a witness has the reported size and is a subset of some joint draw.
 fn shown(what: &str, witness: &[PodId], size: u32, states: &States) -> Agreement {
     let pods = set(witness);
     let fits = pods.count_ones() == size && witness.len() == size as usize;
@@ -279,7 +279,7 @@ fn shown(what: &str, witness: &[PodId], size: u32, states: &States) -> Agreement
         return Ok(());
     }
     Err(format!(
-        "{what}: no joint draw is shown by {witness:?} for {size}"
+        "{what}: witness {witness:?} is not {size} pods of one joint draw"
     ))
 }
 
@@ -297,7 +297,7 @@ fn is_armed(fault: &Fault, draws: &[Draw], nodes: usize) -> bool {
             let (from, far) = draw.sides();
             from == 0 || (far == 0 && !outside(to))
         }
-        // A machine that is no node now will not be one later.
+        // A machine that is not a node now will not become one later.
         Aim::Nodes(target) => {
             nodes == 0
                 && target
@@ -309,7 +309,7 @@ fn is_armed(fault: &Fault, draws: &[Draw], nodes: usize) -> bool {
     }
 }
 
-/// Every member that may be writing, as far as it is not the quorum that decides.
+/// Returns the members that may be the primary, or none if the quorum applies instead.
 fn possible_writers(database: &Database, members: Pods) -> Pods {
     match (&database.writer, database.quorum) {
         (Writer::Known(writers), _) => set(writers),
@@ -318,7 +318,7 @@ fn possible_writers(database: &Database, members: Pods) -> Pods {
     }
 }
 
-/// Whether a database serves with so many healthy members; `None` where any number will do.
+/// Whether `left` healthy members satisfy the quorum; `None` if there is no quorum.
 fn serves(quorum: Quorum, left: u32) -> Option<bool> {
     match quorum {
         Quorum::Majority(votes) => Some(left > votes / 2),

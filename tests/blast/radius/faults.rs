@@ -1,4 +1,4 @@
-//! Random experiments: faults as they may be read from any tool, and objects of Chaos Mesh.
+//! Random experiments: tool-independent faults, and Chaos Mesh objects.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ fn one_of<T: Clone>(rng: &mut Rng, all: &[T]) -> T {
     all[rng.usize(..all.len())].clone()
 }
 
-/// An experiment of some faults, some of which share a draw.
+/// Generates an experiment with up to `max_faults` faults, some of which share a draw.
 pub(super) fn experiment(rng: &mut Rng, most: usize) -> Experiment {
     let mut faults: Vec<Fault> = Vec::new();
     for at in 0..rng.usize(1..=most) {
@@ -40,7 +40,8 @@ pub(super) fn experiment(rng: &mut Rng, most: usize) -> Experiment {
     }
 }
 
-/// The same with faults that everything on the node of a pod feels, half of them later.
+/// Generates an experiment whose faults affect every pod on the target's node. About half of them
+/// select their targets later.
 pub(super) fn spreading(rng: &mut Rng) -> Experiment {
     let mut experiment = experiment(rng, 2);
     for fault in &mut experiment.faults {
@@ -50,7 +51,8 @@ pub(super) fn spreading(rng: &mut Rng) -> Experiment {
     experiment
 }
 
-/// A fault of the same field and aim; now and then it differs in what forbids a shared draw.
+/// Generates a fault with the same field and target as `other`. Sometimes its lifetime and overlap
+/// differ, which can prevent a shared draw.
 fn sharing(rng: &mut Rng, other: &Fault) -> Fault {
     let fault = fault(rng, 0);
     let (lifetime, overlap) = if rng.u8(..4) == 0 {
@@ -122,11 +124,11 @@ fn aim(rng: &mut Rng) -> Aim {
             to: far_side(rng),
         },
         12..=14 => Aim::Nodes(nodes(rng)),
-        _ => Aim::Unknown("it is elsewhere".to_owned()),
+        _ => Aim::Unknown("target is outside the cluster".to_owned()),
     }
 }
 
-/// Sets of pods, with a bound on all of them only where the other never binds.
+/// Generates a per-set target. It has a total limit only if the per-set mode is unlimited.
 fn each(rng: &mut Rng) -> Aim {
     let label = |name: &str| name.to_owned();
     let sets = match rng.u8(..3) {
@@ -262,7 +264,7 @@ fn nodes(rng: &mut Rng) -> NodeTarget {
     }
 }
 
-// ── as Chaos Mesh writes them ────────────────────────────────────────────────────────────────
+// ── Chaos Mesh objects ───────────────────────────────────────────────────────────────────────
 
 fn object(kind: &str, spec: &Value) -> Object {
     let metadata = json!({"name": "chaos", "namespace": "a"});
@@ -271,7 +273,7 @@ fn object(kind: &str, spec: &Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// An experiment as the reader of Chaos Mesh understands it.
+/// Generates a Chaos Mesh object and parses it with the real reader.
 pub(super) fn chaos_mesh(rng: &mut Rng) -> Experiment {
     loop {
         let (kind, spec) = chaos(rng);
@@ -280,7 +282,7 @@ pub(super) fn chaos_mesh(rng: &mut Rng) -> Experiment {
         } else {
             object(kind, &spec)
         };
-        // The reader refuses some of the combinations.
+        // The reader rejects some combinations.
         if let Ok(Some(experiment)) = read(&object, Surroundings::NONE) {
             return experiment;
         }
@@ -323,7 +325,7 @@ fn chaos(rng: &mut Rng) -> (&'static str, Value) {
     (kind, spec)
 }
 
-/// A selector and a mode.
+/// Generates a selector and a mode.
 fn picked(rng: &mut Rng) -> Value {
     let mut selector = json!({"namespaces": [one_of(rng, &PLACES)]});
     if rng.u8(..4) == 0 {
@@ -346,7 +348,7 @@ fn picked(rng: &mut Rng) -> Value {
     json!({"selector": selector, "mode": mode, "value": value})
 }
 
-/// The same every minute, so that runs may overlap.
+/// Wraps `spec` in a Schedule that fires every minute, so that runs may overlap.
 fn scheduled(rng: &mut Rng, kind: &str, spec: Value) -> Object {
     let embed = match kind {
         "PodChaos" => "podChaos",

@@ -1,8 +1,8 @@
-//! Objects made up from the definitions of the tools themselves: every kind and every field, as deep as they
-//! go, with what a field may hold and with what it may not. Whatever they say there is one verdict, and where
-//! brute force can tell how many they hit, it is as many.
+//! Objects generated from the chaos tools' own CRDs, covering every kind and every field at any
+//! depth, with valid and invalid values. Each object must get a deterministic verdict, and its
+//! blast radius must match brute force where that is feasible.
 //!
-//! Where the definitions are not at hand nothing is tried, and the test says so.
+//! If the CRDs are not available, the test prints a notice and is skipped.
 
 use std::fs;
 use std::path::Path;
@@ -27,11 +27,11 @@ use super::{A_SCENE, check};
 use crate::readers::mangled::oddities;
 use crate::support::source::source;
 
-/// A kind that a tool defines.
+/// A kind defined by a tool's CRD.
 struct Definition {
     version: String,
     kind: String,
-    /// What its spec may hold.
+    /// Schema of its `spec`.
     spec: Value,
 }
 
@@ -61,7 +61,8 @@ fn definitions(text: &str) -> Vec<Definition> {
     documents.filter_map(definition).collect()
 }
 
-/// What fields of these names hold more often than not, in JSON: else hardly anything would be hit.
+/// Typical JSON values by field name, used most of the time. Without them few objects would hit
+/// anything.
 const USUAL: [(&str, &[&str]); 19] = [
     (
         "appinfo",
@@ -129,17 +130,17 @@ const USUAL: [(&str, &[&str]); 19] = [
     ("value", &[r#""1""#, r#""2""#, r#""50""#, r#""100""#]),
 ];
 
-/// What else texts and numbers say.
+/// Values for all other string and number fields.
 const TEXTS: [&str; 8] = ["", "x", "a", "app=x", "1", "10ms", "all", "100%"];
 const NUMBERS: [i64; 7] = [0, 1, 2, 50, 100, -1, i64::MAX];
 
-/// How many values an object has at most, about.
+/// Approximate maximum number of values in an object.
 const VALUES: usize = 400;
 
-/// Somebody who fills in a form.
+/// Fills in a schema with random values.
 struct Author<'r> {
     rng: &'r mut Rng,
-    /// How many more values there may be.
+    /// Number of values that may still be generated.
     left: usize,
 }
 
@@ -196,7 +197,7 @@ impl Author<'_> {
         Value::Object(map)
     }
 
-    /// Schedules and steps of workflows name the field that counts.
+    /// Adds the field that `type` or `templateType` selects in Schedules and workflow steps.
     fn named(&mut self, map: &mut Map<String, Value>, fields: &Map<String, Value>) {
         let kind = ["type", "templateType"]
             .iter()
@@ -214,7 +215,7 @@ impl Author<'_> {
     }
 }
 
-/// Whether a text in JSON is of this type.
+/// Whether the JSON in `text` has the schema type `kind`.
 fn fits(text: &str, kind: &str) -> bool {
     let first = match kind {
         "string" => '"',
@@ -233,14 +234,14 @@ fn made_up(rng: &mut Rng) -> Object {
     Object::new(value).unwrap()
 }
 
-/// Whether brute force ends.
+/// Whether the experiment is simple enough for brute force.
 fn is_small(experiment: &Experiment) -> bool {
     let faults = &experiment.faults;
     let known = |aim: &Aim| !matches!(aim, Aim::Isolation(_));
     (1..=3).contains(&faults.len()) && faults.iter().all(|fault| known(&fault.aim))
 }
 
-/// There is one verdict.
+/// Returns the decision, and asserts that the verdict is deterministic.
 fn judged(object: &Object, inventory: &Inventory, policies: &PolicySet) -> Decision {
     let request = Request::create(object.clone(), User::default());
     let verdict = judge(inventory, policies, &request, now());

@@ -1,8 +1,8 @@
-//! The blast radius of whole inventories against brute force: every draw of every fault is made,
-//! and every joint draw of them all, with those of the experiments that are live.
+//! The blast radius on full inventories, compared with brute force. Brute force enumerates every
+//! draw of every fault, and every joint draw, including those of live experiments.
 //!
-//! `FIREBREAK_CASES` and `FIREBREAK_SEED` say how many cases and which; a failure names the seed
-//! with which its scene is the first.
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed. A failure
+//! prints the seed that generates its scenario first.
 
 mod by_hand;
 mod case;
@@ -21,7 +21,7 @@ use firebreak::inventory::Inventory;
 use case::{Case, Scene};
 use compare::Truth;
 
-/// How many experiments are measured in one scene.
+/// Number of experiments measured per scenario.
 const A_SCENE: u64 = 10;
 
 fn check(case: &Case) -> Result<(), String> {
@@ -30,7 +30,7 @@ fn check(case: &Case) -> Result<(), String> {
     Truth::new(&case.experiment, &inventory).agrees(&found)
 }
 
-/// Makes random scenes, each from a seed of its own, and experiments in them.
+/// Calls `check` with random scenarios, each generated from its own seed, and random experiments.
 fn each(
     cases: u64,
     experiment: fn(&mut Rng) -> Experiment,
@@ -81,8 +81,8 @@ fn of_what_whole_nodes_feel_brute_force_finds_no_more_than_the_blast_radius() {
     compare(crate::blast::worst_case::cases() / 10, faults::spreading);
 }
 
-/// The experiment with one of its faults drawing more, or more often, and those of the same field
-/// with it: who shared a draw still does.
+/// Returns the experiment with one fault drawing more targets, or overlapping more often. Faults
+/// with the same field change too, so that shared draws stay shared.
 fn larger(rng: &mut Rng, experiment: &Experiment) -> Experiment {
     let mut larger = experiment.clone();
     let field = larger.faults[rng.usize(..larger.faults.len())]
@@ -125,7 +125,7 @@ fn more_often(overlap: Overlap) -> Overlap {
     }
 }
 
-/// Whether everything that `less` counts as harm, `more` counts too.
+/// Whether `more` includes every impact of `less`.
 fn includes(more: &BlastRadius, less: &BlastRadius) -> bool {
     let impacts = less.impacts.iter().all(|less| {
         let mut found = more.impacts.iter().filter(|it| it.group == less.group);

@@ -1,4 +1,5 @@
-//! The worst case by definition: every draw of every fault, every joint draw of them all.
+//! Computes the worst case from its definition, by enumerating every draw of every fault and every
+//! joint draw.
 
 use firebreak::fault::{
     Aim, Effect, Experiment, Fault, Lifetime, Mode, Overlap, Sets, Spread, Target, Tool,
@@ -7,15 +8,15 @@ use firebreak::inventory::{Active, Inventory, PodId, View};
 
 use super::whom::{Choice, Whom, felt, on};
 
-/// The most pods of an inventory that is measured by brute force.
+/// Maximum number of pods in an inventory that is measured by brute force.
 pub(super) const PODS: usize = 7;
 
-/// A set of pods, a bit each.
+/// Bit set of pods.
 pub(super) type Pods = u16;
 
-/// A state of a group: the members lost, and whether a draw slowed a possible writer.
+/// State of a group: the lost members, and whether a draw degraded a possible primary.
 pub(super) type State = u16;
-/// Set in a state when a possible writer is slowed, not lost.
+/// State bit for a possible primary that is degraded but not lost.
 pub(super) const SLOWED: State = 1 << PODS;
 const STATES: usize = 2 << PODS;
 
@@ -23,7 +24,7 @@ pub(super) fn set<'p>(pods: impl IntoIterator<Item = &'p PodId>) -> Pods {
     pods.into_iter().fold(0, |set, pod| set | 1 << pod.0)
 }
 
-/// Distinct states.
+/// Set of distinct states.
 #[derive(Debug, Clone)]
 pub(super) struct States {
     seen: [bool; STATES],
@@ -48,7 +49,7 @@ impl States {
         self.all.iter().copied()
     }
 
-    /// Every union of one of each.
+    /// Returns the union of every pair of states from `self` and `other`.
     fn join(&self, other: &Self) -> Self {
         let pairs = self
             .each()
@@ -57,7 +58,7 @@ impl States {
     }
 }
 
-/// Faults that share their draws.
+/// A draw, shared by one or more faults.
 #[derive(Debug, Clone)]
 pub(super) struct Draw {
     whom: Whom,
@@ -66,23 +67,25 @@ pub(super) struct Draw {
 }
 
 impl Draw {
-    /// What is selected on each side; of a draw without sides all is on the first.
+    /// Returns the pods selected on each side. If the draw is not a partition, all are on the first
+    /// side.
     pub(super) fn sides(&self) -> (Pods, Pods) {
         self.whom.sides()
     }
 
-    /// Every pod that is selected, drawn or not.
+    /// Returns every selected pod, whether or not it can be drawn.
     pub(super) fn listed(&self) -> Pods {
         let (one, other) = self.whom.sides();
         one | other
     }
 
-    /// Every pod that some draw can hit.
+    /// Returns every pod that some draw can hit.
     pub(super) fn reach(&self) -> Pods {
         self.whom.reach()
     }
 
-    /// Whether others feel it than those that are drawn. Then what is measured is a bound.
+    /// Whether pods other than the drawn ones are affected. If so, the measurement is an upper
+    /// bound.
     pub(super) fn spreads(&self) -> bool {
         matches!(self.whom, Whom::Around(..))
     }
@@ -104,7 +107,7 @@ impl Draw {
         )
     }
 
-    /// What the draws make of a group: each effect of each draw, in each way it may come about.
+    /// Returns the possible states of a group, for every outcome of every effect of every draw.
     fn states(&self, group: Pods, writers: Pods) -> States {
         let mut states = Vec::new();
         for (one, other) in self.whom.drawn(group) {
@@ -120,7 +123,7 @@ impl Draw {
         self.joined(states)
     }
 
-    /// What one draw of one effect makes of a group that it hits with these sides.
+    /// Returns the possible states of a group after one effect hits it with these two sides.
     fn ways(&self, effect: Effect, (one, other): (Pods, Pods), writers: Pods) -> Vec<State> {
         let hit = one | other;
         let slow = if hit & writers == 0 { 0 } else { SLOWED };
@@ -133,7 +136,7 @@ impl Draw {
         }
     }
 
-    /// The worst effect that some draw has on these pods, of each fault that shares it.
+    /// Returns, for each fault that shares the draw, its worst possible effect on these pods.
     pub(super) fn effects_on(&self, pods: Pods) -> Vec<Effect> {
         let drawn = self.whom.drawn(pods);
         let hit = drawn.iter().any(|(one, other)| one | other != 0);
@@ -152,7 +155,8 @@ impl Draw {
             .any(|effect| effect.takes_down())
     }
 
-    /// Whether faults that harm a cut's sides differently share it. Then what is measured is a bound.
+    /// Whether this is a partition shared by faults with different effects. If so, the measurement
+    /// is an upper bound.
     pub(super) fn is_mixed_cut(&self) -> bool {
         self.whom.is_cut() && self.effects.iter().any(|it| *it != self.effects[0])
     }
@@ -168,19 +172,20 @@ impl Draw {
     }
 }
 
-/// Every state of a group that some joint draw leads to.
+/// Returns every state of a group that some joint draw produces.
 pub(super) fn states(draws: &[Draw], group: Pods, writers: Pods) -> States {
     let all = draws.iter().map(|draw| draw.states(group, writers));
     all.fold(States::of([0]), |joint, one| joint.join(&one))
 }
 
-/// Every set of pods of `scope` that some joint draw hits.
+/// Returns every subset of `scope` that some joint draw hits.
 pub(super) fn hits(draws: &[Draw], scope: Pods) -> States {
     let all = draws.iter().map(|draw| draw.hits(scope));
     all.fold(States::of([0]), |joint, one| joint.join(&one))
 }
 
-/// The most nodes that a joint draw takes: every set of nodes, if it can be parted among draws.
+/// Returns the maximum number of nodes in a joint draw, trying every set of nodes that can be split
+/// among the draws.
 pub(super) fn most_nodes(draws: &[Draw]) -> u32 {
     let sets = draws.iter().map(|draw| {
         let (nodes, most) = draw.nodes();
@@ -191,7 +196,7 @@ pub(super) fn most_nodes(draws: &[Draw]) -> u32 {
     joint.each().map(State::count_ones).max().unwrap_or(0)
 }
 
-/// The draws of faults of a tool, each with the faults that share it. Those that never act make none.
+/// Groups the faults of a tool by shared draw. Faults that never act are skipped.
 pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<Draw> {
     let mut shared: Vec<(&Fault, Draw)> = Vec::new();
     let acting = faults.iter();
@@ -202,7 +207,7 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
                 && Spread::of(other, tool) == Spread::of(fault, tool)
         };
         if let Some((_, draw)) = shared.iter_mut().find(|(other, _)| same(other)) {
-            // The same effect twice on the same victims is one: a partition falls one way.
+            // The same effect on the same victims counts once: a partition has only one outcome.
             if !draw.effects.contains(&fault.effect) {
                 draw.effects.push(fault.effect);
             }
@@ -229,7 +234,8 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
     shared.into_iter().map(|(_, draw)| draw).collect()
 }
 
-/// What a live experiment holds, or may yet draw.
+/// Returns the draws of a live experiment: its recorded victims, or else everything it may still
+/// draw.
 pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Draw> {
     let Some(records) = &active.records else {
         let Experiment { faults, tool, .. } = &*active.experiment;
@@ -277,7 +283,7 @@ fn whom(fault: &Fault, inventory: &Inventory) -> Option<Whom> {
     }
 }
 
-/// The pods with the same key, for every key that one of them has.
+/// Groups the selected pods into one set per key.
 fn each(inventory: &Inventory, target: &Target, sets: &Sets, (most, view): (u32, View)) -> Whom {
     let found = inventory.select(&target.selection, view);
     let keys = |id: &PodId| {
@@ -316,7 +322,7 @@ fn each(inventory: &Inventory, target: &Target, sets: &Sets, (most, view): (u32,
     Whom::Each(names.into_iter().map(set_of).collect(), most)
 }
 
-/// How many of a list a mode draws, as its tool says.
+/// Returns the number of entries that `mode` draws from a list, rounded as the tool does.
 fn most(mode: Mode, listed: usize) -> u32 {
     let listed = u32::try_from(listed).unwrap();
     let percent = |percent: u32| listed * percent;

@@ -1,4 +1,4 @@
-//! Whom one draw of a fault may hit, and who feels it with them.
+//! Pods that one draw of a fault may hit, directly or through a shared node.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use firebreak::inventory::{Inventory, NodeId};
 
 use super::oracle::{PODS, Pods};
 
-/// Up to so many of these.
+/// A choice of up to `max` pods from `among`.
 #[derive(Debug, Clone)]
 pub(super) struct Choice {
     pub(super) among: Pods,
@@ -15,7 +15,8 @@ pub(super) struct Choice {
 }
 
 impl Choice {
-    /// What a draw may take of `scope`: it may spend any part of its number elsewhere.
+    /// Returns the subsets of `scope` that a draw may hit. Any number of its picks may fall outside
+    /// `scope`.
     fn draws(&self, scope: Pods) -> impl Iterator<Item = Pods> + Clone {
         let (among, most) = (self.among & scope, self.most);
         let subsets = std::iter::successors(Some(among), move |set| {
@@ -25,16 +26,16 @@ impl Choice {
     }
 }
 
-/// Whom one fault may hit.
+/// Possible victims of one fault.
 #[derive(Debug, Clone)]
 pub(super) enum Whom {
     Pods(Choice),
     Cut(Choice, Choice),
-    /// Sets of pods, and how many in all.
+    /// Sets of pods, and the total limit across them.
     Each(Vec<Choice>, u32),
-    /// The pods on each node, and how many nodes.
+    /// Pods on each node, and the number of nodes drawn.
     Nodes(Vec<(NodeId, Pods)>, u32),
-    /// Whoever is drawn, and who else feels it, for each pod that may be.
+    /// The drawn victims, and for each pod the other pods that are affected with it.
     Around(Box<Whom>, [Pods; PODS]),
 }
 
@@ -47,7 +48,8 @@ impl Whom {
         }
     }
 
-    /// What is selected on each side; of a draw without sides all is on the first.
+    /// Returns the pods selected on each side. If the draw is not a partition, all are on the first
+    /// side.
     pub(super) fn sides(&self) -> (Pods, Pods) {
         match self {
             Self::Pods(choice) => (choice.among, 0),
@@ -61,7 +63,7 @@ impl Whom {
         }
     }
 
-    /// Every pod that some draw can hit.
+    /// Returns every pod that some draw can hit.
     pub(super) fn reach(&self) -> Pods {
         let drawn = |choice: &Choice| if choice.most > 0 { choice.among } else { 0 };
         match self {
@@ -74,7 +76,7 @@ impl Whom {
         }
     }
 
-    /// The sets of pods that one draw hits, a pair of sides each.
+    /// Returns the sets of pods that one draw can hit, each as a pair of sides.
     pub(super) fn drawn(&self, scope: Pods) -> Vec<(Pods, Pods)> {
         match self {
             Self::Pods(choice) => choice.draws(scope).map(|pods| (pods, 0)).collect(),
@@ -110,7 +112,7 @@ impl Whom {
                 sets.map(|set| (taken(set), 0)).collect()
             }
             Self::Around(drawn, company) => {
-                // Whoever is hit may be so because of somebody outside of the scope.
+                // A pod in scope may be affected because a pod outside the scope was drawn.
                 let drawn = drawn.drawn(Pods::MAX).into_iter();
                 let felt = |pods| with(pods, company) & scope;
                 let felt: BTreeSet<_> =
@@ -121,15 +123,15 @@ impl Whom {
     }
 }
 
-/// These pods, and who else feels what befalls them.
+/// Returns these pods plus the pods that are affected with them.
 fn with(pods: Pods, company: &[Pods; PODS]) -> Pods {
     let drawn = company.iter().enumerate();
     let drawn = drawn.filter(|(at, _)| pods >> at & 1 == 1);
     drawn.fold(pods, |all, (_, others)| all | others)
 }
 
-/// A draw with everybody who feels it. Of all the places where pods may be later one is tried: they stay where they are,
-/// and those without a node come to the first.
+/// Extends a draw to the pods that share a node with its victims. Only one future placement is
+/// tried: scheduled pods stay on their nodes, and unscheduled pods go to the first node.
 pub(super) fn felt(whom: Whom, spread: Spread, (inventory, later): (&Inventory, bool)) -> Whom {
     let shared = inventory
         .pods()
@@ -146,7 +148,7 @@ pub(super) fn felt(whom: Whom, spread: Spread, (inventory, later): (&Inventory, 
     Whom::Around(Box::new(whom), company)
 }
 
-/// The pods on a node, with those that may run anywhere.
+/// Returns the pods on a node, including assumed pods, which may run anywhere.
 pub(super) fn on(inventory: &Inventory, node: NodeId) -> Pods {
     let here = inventory
         .pods()

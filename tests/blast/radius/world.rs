@@ -1,4 +1,4 @@
-//! Random small clusters, as objects.
+//! Generates the objects of small random clusters.
 
 use std::collections::BTreeSet;
 
@@ -9,14 +9,13 @@ use serde_json::{Map, Value, json};
 
 use super::oracle::PODS;
 
-/// Namespaces.
 pub(super) const PLACES: [&str; 2] = ["a", "b"];
 /// Names of workloads and databases.
 pub(super) const NAMES: [&str; 3] = ["x", "y", "z"];
-/// Nodes; the last one never has an object.
+/// Node names. The last one never has a Node object.
 pub(super) const NODES: [&str; 4] = ["n0", "n1", "n2", "gone"];
 
-/// Objects, and what they are taken for.
+/// Objects of a cluster, and their origin.
 #[derive(Debug, Clone)]
 pub(super) struct World {
     pub(super) objects: Vec<Object>,
@@ -24,11 +23,12 @@ pub(super) struct World {
 }
 
 impl World {
-    /// A cluster of a few pods, with its inventory, which takes longer to build than all else.
+    /// Generates a cluster with a few pods. Also returns its inventory, which is the slowest part
+    /// to build.
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
         loop {
             let world = Draft::new(rng).world();
-            // An inventory has each pod that is written down, and maybe more.
+            // An inventory contains every Pod object, and possibly more pods.
             let written = world.objects.iter().filter(|it| it.is("", "Pod"));
             if written.count() > PODS {
                 continue;
@@ -45,7 +45,6 @@ impl World {
     }
 }
 
-/// A cluster in the making.
 struct Draft<'r> {
     rng: &'r mut Rng,
     origin: Origin,
@@ -123,14 +122,14 @@ impl<'r> Draft<'r> {
         self.rng.usize(1..=4)
     }
 
-    /// Labels that selectors may name.
+    /// Returns labels for selectors to match.
     fn labels(&mut self, app: &str) -> Map<String, Value> {
         let tier = if self.rng.bool() { "one" } else { "two" };
         let labels = json!({"app": app, "tier": tier});
         labels.as_object().cloned().unwrap_or_default()
     }
 
-    /// A pod in one of the states that pods are in, with these labels beside its own.
+    /// Adds a pod in a random state, with `extra` labels in addition to its own.
     fn pod(&mut self, (place, name): (&str, &str), owner: Option<Value>, extra: &Value) {
         let app = name.split('-').next().unwrap_or_default();
         let mut labels = self.labels(app);
@@ -164,7 +163,8 @@ impl<'r> Draft<'r> {
         self.add(("v1", "Pod"), (place, name), body);
     }
 
-    /// Pods called `<name>-<number>`, unless they are left to be assumed.
+    /// Adds pods named `<name>-<number>`, unless pods are assumed from manifests. Returns the
+    /// replica count.
     fn members(
         &mut self,
         (place, name): (&str, &str),
@@ -211,7 +211,7 @@ impl<'r> Draft<'r> {
         );
     }
 
-    /// With a mark, it is a database; its primary is labelled or not.
+    /// Adds a StatefulSet. If `marked`, it is a database, with or without role labels.
     fn stateful_set(&mut self, place: &str, name: &str, marked: bool) {
         let engines = ["postgresql", "mongodb", "redis", "etcd", "cassandra"];
         let engine = engines[self.rng.usize(..engines.len())];

@@ -1,13 +1,13 @@
-//! Every draw and every joint draw of a small problem.
+//! Enumerates every draw and every joint draw of a small problem.
 
 use firebreak::blast::worst_case::{Choice, Victims};
 
 use super::case::{Case, PODS, Pods, members, set};
 
-/// A set of sets of pods, a bit each.
+/// Bit set of pod sets.
 pub(super) type Outcomes = u64;
 
-/// Every set that one draw of the choice may be.
+/// Returns every set that one draw of the choice can produce.
 fn subsets(choice: &Choice) -> Vec<u8> {
     let candidates = set(choice.candidates.iter().copied());
     let size = choice.most.min(candidates.count_ones());
@@ -16,14 +16,14 @@ fn subsets(choice: &Choice) -> Vec<u8> {
         .collect()
 }
 
-/// Every set that is part of one.
+/// Returns every subset of a possible draw.
 fn subsets_up_to(choice: &Choice) -> Vec<u8> {
     let candidates = set(choice.candidates.iter().copied());
     let fits = |s: &u8| s & !candidates == 0 && s.count_ones() <= choice.most;
     (0..=u8::MAX).filter(fits).collect()
 }
 
-/// Every set that is the union of one of each.
+/// Returns the union of every pair of sets from `ones` and `others`.
 fn join(ones: Outcomes, others: Outcomes) -> Outcomes {
     let mut unions = 0;
     for one in each(ones) {
@@ -45,7 +45,8 @@ impl Case {
             .collect()
     }
 
-    /// Every set of pods that one draw takes, given what a cut between two sides takes.
+    /// Returns every set of pods that one draw takes. `cut` gives the outcomes of a partition
+    /// between two sides.
     fn outcomes(&self, victims: &Victims, cut: impl Fn(Pods, Pods) -> [Pods; 2]) -> Outcomes {
         let sets: Vec<Pods> = match victims {
             Victims::Pods(choice) => subsets(choice),
@@ -72,8 +73,8 @@ impl Case {
         sets.into_iter().fold(0, |all, set| all | 1 << set)
     }
 
-    /// Every set of pods that a joint draw takes. More copies than pods add nothing: a copy that
-    /// takes no pod that the others do not take may as well be absent.
+    /// Returns every set of pods that a joint draw takes. Copies are capped at the number of pods,
+    /// because a copy that takes no additional pod changes nothing.
     fn joint(&self, cut: impl Fn(Pods, Pods) -> [Pods; 2]) -> Outcomes {
         let mut joint = 1;
         for draw in &self.draws {
@@ -85,8 +86,8 @@ impl Case {
         joint
     }
 
-    /// Every set of pods that a joint draw costs the group: a cut costs it either side, if both
-    /// touch it.
+    /// Returns every set of pods that a joint draw can make the group lose. A partition loses
+    /// either side, provided that both sides contain members.
     pub(super) fn losses(&self) -> Outcomes {
         self.joint(|from, to| {
             let inner = from & self.members != 0 && to & self.members != 0;
@@ -94,7 +95,7 @@ impl Case {
         })
     }
 
-    /// Every set of pods that a joint draw hits.
+    /// Returns every set of pods that a joint draw hits.
     pub(super) fn hits(&self) -> Outcomes {
         self.joint(|from, to| [from | to; 2])
     }

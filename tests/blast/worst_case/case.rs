@@ -1,24 +1,24 @@
-//! Random small problems, and simpler ones when one of them fails.
+//! Small random problems, and shrinking of failing ones.
 
 use std::ops::RangeInclusive;
 
 use fastrand::Rng;
 use firebreak::blast::worst_case::{Choice, Draw, Victims};
 
-/// Pods are numbered from 0, below this.
+/// Number of pods, which are numbered from 0.
 pub(super) const PODS: u32 = 6;
-/// Nodes are numbered from 0, below this.
+/// Number of nodes, which are numbered from 0.
 const NODES: u32 = 5;
 
-/// A set of pods.
+/// Bit set of pods.
 pub(super) type Pods = u8;
-/// A group and the draws in play.
+/// A group and the draws that apply to it.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Case {
     pub(super) draws: Vec<Draw>,
-    /// Of each pod.
+    /// Node of each pod.
     pub(super) node_of: [u32; PODS as usize],
-    /// Of each pod: its namespace, say.
+    /// Class of each pod, such as its namespace.
     pub(super) class_of: [u32; PODS as usize],
     pub(super) members: Pods,
     pub(super) healthy: Pods,
@@ -64,7 +64,8 @@ fn random_draw(rng: &mut Rng) -> Draw {
     Draw { victims, copies }
 }
 
-/// Sets, or a bound on all of them. Both together are a bound, see the test for that.
+/// Generates either per-set limits or a total limit. With both the result is only a bound, which
+/// has its own test.
 fn random_sets(rng: &mut Rng) -> Victims {
     let mut sets: Vec<Choice> = (0..rng.usize(..3))
         .map(|_| random_choice(rng, PODS))
@@ -94,7 +95,7 @@ pub(super) fn random_case(rng: &mut Rng, draws: RangeInclusive<usize>) -> Case {
     }
 }
 
-/// The same case with one thing less, in every way.
+/// Returns every variant of the case that has one element removed.
 pub(super) fn simpler(case: &Case) -> Vec<Case> {
     let mut all = Vec::new();
     for at in 0..case.draws.len() {

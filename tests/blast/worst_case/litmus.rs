@@ -1,7 +1,7 @@
-//! What ChaosEngines would hit, against the tool's own steps followed one by one: the candidates
-//! listed, a window cut out of the list, pods taken in every round.
+//! The blast radius of ChaosEngines, compared with a step-by-step simulation of Litmus: list the
+//! candidates, take a window of the list, and hit those pods in every round.
 //!
-//! Nothing here is shared with the reader but the words of the engine.
+//! The simulation shares nothing with the reader except the ChaosEngine itself.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,12 +24,12 @@ struct Pod {
 
 const NODES: [(&str, &str); 3] = [("n1", "a"), ("n2", "a"), ("n3", "b")];
 
-/// Whom an engine means.
+/// Pods that an engine targets.
 #[derive(Debug, Clone)]
 enum Aim {
     /// `TARGET_PODS`, in this namespace.
     Named(&'static str, Vec<String>),
-    /// Labels, each listed by itself.
+    /// Labels, each of which is listed separately.
     Labels(&'static str, Vec<(&'static str, &'static str)>),
     /// The pods of one StatefulSet.
     Workload(&'static str, &'static str),
@@ -37,21 +37,21 @@ enum Aim {
     Everyone(&'static str),
 }
 
-/// An engine, as its author thinks of it.
+/// Parameters of a ChaosEngine.
 #[derive(Debug, Clone)]
 struct Engine {
     aim: Aim,
     percent: &'static str,
-    /// The value of the label `zone` that the victims' nodes have.
+    /// Required value of the `zone` label on the victims' nodes.
     zone: Option<&'static str>,
     fault: Fault,
 }
 
 #[derive(Debug, Clone)]
 enum Fault {
-    /// Pods deleted, in rounds: the duration and the interval.
+    /// Pod deletion in rounds: the duration and the interval.
     Delete(u32, u32),
-    /// Packets lost, by one sequence.
+    /// Packet loss, with the value of `SEQUENCE`.
     Loss(&'static str),
 }
 
@@ -112,11 +112,11 @@ fn engine(rng: &mut Rng, pods: &[Pod]) -> Engine {
     }
 }
 
-/// The candidates, in the order in which the tool lists them.
+/// Returns the candidates in the order in which Litmus lists them.
 fn candidates<'p>(engine: &Engine, pods: &'p [Pod]) -> Vec<&'p Pod> {
     let within = |namespace: &'static str| pods.iter().filter(move |it| it.namespace == namespace);
     let mut list: Vec<&Pod> = match &engine.aim {
-        // The named ones are all there is to it: no node is asked about.
+        // Named pods are not filtered by node.
         Aim::Named(namespace, names) => {
             return within(namespace)
                 .filter(|pod| names.contains(&pod.name))
@@ -142,7 +142,7 @@ fn candidates<'p>(engine: &Engine, pods: &'p [Pod]) -> Vec<&'p Pod> {
     list
 }
 
-/// The sets of pods that one round may take: windows of the list, from any start.
+/// Returns the sets of pods that one round may hit: a window of the list at every offset.
 fn rounds<'p>(engine: &Engine, list: &[&'p Pod]) -> Vec<BTreeSet<&'p str>> {
     let percent: usize = engine.percent.parse().unwrap_or(0);
     let named = matches!(engine.aim, Aim::Named(..));
@@ -155,15 +155,15 @@ fn rounds<'p>(engine: &Engine, list: &[&'p Pod]) -> Vec<BTreeSet<&'p str>> {
     (0..list.len()).map(window).collect()
 }
 
-/// The most pods that are down or cut off at the same moment, by every run there is.
+/// Returns the maximum number of pods that are down or isolated at once, over all possible runs.
 fn most(engine: &Engine, list: &[&Pod]) -> usize {
     let once = rounds(engine, list);
     let single = once.iter().map(BTreeSet::len).max().unwrap_or(0);
     match engine.fault {
-        // One is over before the next begins.
+        // Each pod recovers before the next one is hit.
         Fault::Loss(sequence) if sequence.eq_ignore_ascii_case("serial") => single.min(1),
         Fault::Loss(_) => single,
-        // Nothing waits for a victim to be back.
+        // Litmus does not wait for a victim to recover.
         Fault::Delete(duration, interval) => {
             let mut runs: BTreeSet<BTreeSet<&str>> = BTreeSet::from([BTreeSet::new()]);
             for _ in 0..duration.div_ceil(interval) {
@@ -252,7 +252,8 @@ fn inventory(pods: &[Pod]) -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// Whether anybody is hit; an error where the tool and the measurement differ.
+/// Compares one random engine with the simulation. Returns whether it hits any pod, or the
+/// difference.
 fn compare(rng: &mut Rng) -> Result<bool, String> {
     let pods = cluster(rng);
     let engine = engine(rng, &pods);
@@ -260,8 +261,8 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
     let list = candidates(&engine, &pods);
     let inventory = inventory(&pods);
     let experiment = match fault::read(&engine.object(), Surroundings::NONE) {
-        Ok(experiment) => experiment.ok_or_else(|| told("no chaos object".to_owned()))?,
-        // No name at all is as good as none given, and then nothing is aimed at.
+        Ok(experiment) => experiment.ok_or_else(|| told("not a chaos object".to_owned()))?,
+        // An empty list of names counts as unset, so the engine has no target.
         Err(_) if list.is_empty() => return Ok(false),
         Err(error) => return Err(told(error.to_string())),
     };
@@ -276,14 +277,16 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
         .map(|id| inventory.pod(*id).name.as_str())
         .collect();
     let expected: BTreeSet<&str> = list.iter().map(|pod| pod.name.as_str()).collect();
-    // Rounds come later, and by then a pod may be on another node.
+    // Rounds run later, and by then a pod may be on another node.
     let moved = engine.zone.is_some() && experiment.faults.iter().any(|fault| fault.later);
     if !(reached == expected || moved && reached.is_superset(&expected)) {
-        return Err(told(format!("reached {reached:?}, the tool {expected:?}")));
+        return Err(told(format!(
+            "candidates are {reached:?}, Litmus has {expected:?}"
+        )));
     }
     let (found, most) = (blast.pods as usize, most(&engine, &list));
     if !(found == most || moved && found >= most) {
-        return Err(told(format!("hits {found}, the tool {most}")));
+        return Err(told(format!("hits {found} pods, Litmus hits {most}")));
     }
     Ok(most > 0)
 }
@@ -300,6 +303,6 @@ fn engines_hit_what_the_tools_own_steps_would() {
     }
     assert!(
         hitting >= cases / 2,
-        "only {hitting} of {cases} hit anybody"
+        "only {hitting} of {cases} cases hit any pod"
     );
 }

@@ -1,8 +1,8 @@
-//! The worst case against brute force: on small problems every draw of every fault is made, and
-//! every joint draw of them all.
+//! The worst-case solver, compared with brute force on small problems. Brute force enumerates every
+//! draw of every fault and every joint draw.
 //!
-//! `FIREBREAK_CASES` and `FIREBREAK_SEED` say how many cases and which; one case is repeated by
-//! giving its own seed and one case.
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed. To repeat one
+//! case, set its seed and a count of 1.
 
 mod brute_force;
 mod case;
@@ -16,7 +16,7 @@ use firebreak::blast::worst_case::{Choice, Draw, Loss, Problem, Victims, most_cl
 use brute_force::each;
 use case::{Case, Pods, members, random_case, set, simpler};
 
-/// Whether what was found is what was expected, or what is safe where it is no more than a bound.
+/// Checks that a result equals brute force if it is exact, and is not below it if it is a bound.
 fn agree(
     what: &str,
     found: &Loss,
@@ -29,12 +29,12 @@ fn agree(
     }
     let distinct = witness.count_ones() as usize == found.witness.len();
     if !distinct || !sets.clone().any(|set| set & witness == witness) {
-        return Err(format!("{what}: no draw takes the witness of {found:?}"));
+        return Err(format!("{what}: no draw contains the witness of {found:?}"));
     }
     Ok(())
 }
 
-/// Compares every answer with brute force; with no effort, bounds are all that is asked for.
+/// Compares every result with brute force. If `effort` is limited, only bounds are required.
 fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
     let group = members(case.members);
     let node_of = |pod: u32| case.node_of.get(pod as usize).copied();
@@ -69,13 +69,13 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
     }
     if effort.is_none() && !(loss.is_exact() && classes.is_exact() && found == expected) {
         return Err(format!(
-            "not exact: {loss:?}, {classes:?}, {found:?} for {expected:?}"
+            "not exact: {loss:?}, {classes:?}, {found:?}, expected {expected:?}"
         ));
     }
     Ok(())
 }
 
-/// The simplest failing case that can be reached by leaving things out one at a time.
+/// Shrinks the case by removing one element at a time for as long as it still fails.
 fn shrink(mut case: Case, fails: impl Fn(&Case) -> bool) -> Case {
     while let Some(less) = simpler(&case).into_iter().find(|less| fails(less)) {
         case = less;
@@ -91,18 +91,18 @@ fn number(variable: &str) -> Option<u64> {
     )
 }
 
-/// So many seeds, the first of which is printed.
+/// Returns `count` consecutive seeds, and prints the first.
 #[expect(
     clippy::print_stdout,
-    reason = "a failure is repeated from what is printed"
+    reason = "the seed is needed to reproduce a failure"
 )]
 pub(crate) fn seeds(count: u64) -> impl Iterator<Item = u64> {
     let first = number("FIREBREAK_SEED").unwrap_or(20_260_101);
-    println!("{count} seeds from {first}");
+    println!("{count} seeds starting at {first}");
     (0..count).map(move |at| first.wrapping_add(at))
 }
 
-/// Checks random cases, each from a seed of its own.
+/// Checks random cases, each generated from its own seed.
 fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>) {
     for seed in seeds(cases) {
         let case = random_case(&mut Rng::with_seed(seed), draws.clone());
@@ -114,7 +114,7 @@ fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>)
     }
 }
 
-/// How many cases to make.
+/// Returns the number of random cases to generate.
 pub(crate) fn cases() -> u64 {
     number("FIREBREAK_CASES").unwrap_or(100_000)
 }
@@ -139,7 +139,7 @@ fn a_bound_on_more_faults_than_can_be_tried_is_never_below_brute_force() {
     check_random(cases() / 100, 15..=30, Some(1000));
 }
 
-// ── by hand ──────────────────────────────────────────────────────────────────────────────────
+// ── examples ─────────────────────────────────────────────────────────────────────────────────
 
 fn choice(candidates: impl IntoIterator<Item = u32>, most: u32) -> Choice {
     Choice {
@@ -307,20 +307,20 @@ fn a_group_of_thousands_is_measured_exactly() {
     assert_eq!(lost(&members, &draws[..1]), 1500);
 }
 
-/// Pods on the node that their number begins with.
+/// Builds a problem in which pod `n` runs on node `n / 10`.
 fn on_nodes(members: &[u32], draws: &[Draw]) -> Problem {
     Problem::of_group(members, draws, |pod| Some(pod / 10))
 }
 
 #[test]
 fn nodes_are_tried_as_long_as_the_effort_lasts_and_those_without_a_healthy_member_never() {
-    // The fullest node hosts only those whom the other draw takes anyway.
+    // The fullest node hosts only pods that the other draw takes anyway.
     let draws = [nodes([1, 2, 3], 1), pods([10, 11], 2)];
     let loss = |steps| {
         let problem = on_nodes(&[10, 11, 20, 30], &draws).with_effort(steps);
         problem.loss(|pod| pod != 30)
     };
-    // Two nodes, for each of which four members and two candidates are looked at.
+    // 12 steps: two nodes, each with four members and two candidates to examine.
     let (found, bound) = (loss(12), loss(11));
     assert_eq!((found.lost, found.is_exact()), (3, true));
     assert_eq!((bound.lost, bound.is_exact()), (3, false));

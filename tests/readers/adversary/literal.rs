@@ -1,5 +1,5 @@
-//! The selection of Chaos Mesh once more, as its documents say it and as slowly: every condition is asked of every pod,
-//! and nothing is shared with how the guard reads it.
+//! A slow reference implementation of Chaos Mesh selectors that follows its documentation. It
+//! evaluates every condition on every pod, and shares no code with the reader.
 
 use std::collections::BTreeMap;
 
@@ -54,8 +54,8 @@ struct Expression {
     values: Vec<String>,
 }
 
-/// The list that a fault draws from, by the numbers of its pods, and how many it draws at most. None where the tool
-/// refuses the object, or fails to select.
+/// Returns the indexes of the pods that a fault draws from, and the maximum number it draws.
+/// Returns `None` if Chaos Mesh rejects the object or its selection fails.
 pub(super) fn drawn(spec: &Value, own: &str, pods: &[Pod]) -> Option<(Vec<usize>, usize)> {
     let drawn = Drawn::deserialize(spec).ok()?;
     let mut list = drawn.selector.list(own, pods)?;
@@ -67,7 +67,7 @@ pub(super) fn drawn(spec: &Value, own: &str, pods: &[Pod]) -> Option<(Vec<usize>
 }
 
 impl Drawn {
-    /// Whether its time has passed before it begins. A kill takes none.
+    /// Whether the duration has elapsed before the fault starts. Kill actions ignore the duration.
     fn is_over(&self) -> bool {
         let kills = self.action.as_ref().is_some_and(|it| it.ends_with("-kill"));
         let over = |it: &String| it == "0" || it.starts_with('-');
@@ -120,7 +120,7 @@ impl Selector {
         Some(list)
     }
 
-    /// Whether the tool fails to select at all.
+    /// Whether the selection fails in Chaos Mesh.
     fn fails(&self) -> bool {
         let known = [
             "metadata.name",

@@ -1,5 +1,5 @@
-//! Objects made up from the definition of their kind. What they say is mostly something that the cluster knows, now and
-//! then something that the definition does not have, and now and then nonsense.
+//! Generates objects from the CRD of their kind. Values mostly refer to things that exist in the
+//! cluster; occasionally a field is not in the CRD, or a value is nonsense.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use serde_json::{Map, Value, json};
 
 use crate::readers::mangled::oddities;
 
-/// How deep lists and maps lie in each other at most.
+/// Maximum nesting depth of lists and maps.
 const DEPTH: usize = 9;
 
-/// A kind of chaos object, as its definition has it.
+/// A kind of chaos object, with the schema from its CRD.
 pub(super) struct Kind {
     pub(super) name: String,
     version: String,
@@ -20,7 +20,7 @@ pub(super) struct Kind {
 }
 
 impl Kind {
-    /// The kinds that a file defines.
+    /// Parses the kinds from a file of CRDs.
     pub(super) fn read(text: &str) -> Vec<Self> {
         let documents = yaml::read(text, yaml::LARGEST).into_iter();
         let definitions = documents.filter_map(|it| Some(it.ok()?.value));
@@ -41,7 +41,7 @@ impl Kind {
             .collect()
     }
 
-    /// An object of it.
+    /// Generates a random object of this kind.
     pub(super) fn make(&self, rng: &mut Rng) -> Value {
         json!({"apiVersion": self.version, "kind": self.name,
             "metadata": {"name": "it", "namespace": among(rng, &["db", "web"])},
@@ -53,8 +53,9 @@ fn among<T: Copy>(rng: &mut Rng, all: &[T]) -> T {
     all[rng.usize(..all.len())]
 }
 
-/// What a text in a field of this name says when it says something that the cluster or a tool knows, spellings of older
-/// releases among it. Definitions leave most of these texts open, so that nothing nested would ever be read otherwise.
+/// Returns values for the string field `name` that the cluster or a tool recognizes, including
+/// spellings from older releases. The CRDs leave most of these fields unconstrained, so without
+/// this nothing nested would ever be read.
 fn words(name: &str) -> Option<&'static [&'static str]> {
     let words: &'static [&'static str] = match name {
         "namespaces" | "appns" => &["db", "db", "web", "gone", ""],
@@ -105,7 +106,7 @@ fn words(name: &str) -> Option<&'static [&'static str]> {
     Some(words)
 }
 
-/// The same of maps, and of the list of expressions.
+/// Generates a realistic value for the map field `name`, or for the list of expressions.
 fn map(rng: &mut Rng, name: &str) -> Option<Value> {
     let pairs: &[(&str, &str)] = match name {
         "labelSelectors" | "annotationSelectors" => &[
@@ -186,7 +187,7 @@ fn object(rng: &mut Rng, schema: &Value, depth: usize) -> Value {
     let required = schema["required"].as_array().into_iter().flatten();
     let required: Vec<&str> = required.filter_map(Value::as_str).collect();
     for (name, field) in schema["properties"].as_object().into_iter().flatten() {
-        // What is told once is told less and less often below itself, or workflows would be without an end.
+        // Optional fields become less likely with depth, or workflows would nest without end.
         let told = if required.contains(&name.as_str()) {
             rng.usize(..60) > 0
         } else {

@@ -1,7 +1,8 @@
-//! Chaos objects that nobody would write, made up from the definitions of the tools themselves. Each gets a verdict, and
-//! what that says it may hit is never less than what a slow and literal reading of its selection finds.
+//! Adversarial chaos objects, generated from the tools' own CRDs. Each must get a verdict, and the
+//! verdict must never report fewer hits than a slow, literal implementation of its selector finds.
 //!
-//! `FIREBREAK_CASES` and `FIREBREAK_SEED` say how many and which; a failure names the seed of its object.
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed. A failure
+//! prints the seed of its object.
 
 mod literal;
 mod made;
@@ -23,15 +24,15 @@ use crate::support::source::root;
 use literal::{Pod, SSD, drawn};
 use made::Kind;
 
-/// Where the tools define their kinds.
+/// Directories with the tools' CRDs.
 const DEFINED: [&str; 2] = [
     "../shared/upstream/chaos-mesh/crds",
     "../shared/upstream/litmus/crds",
 ];
-/// How the names of those end that do something.
+/// Name suffixes of the kinds that can inject faults.
 const ACTING: [&str; 5] = ["Chaos", "Schedule", "Workflow", "WorkflowNode", "Engine"];
 
-/// No verdict of the program that is released takes longer.
+/// Time limit for one verdict in a release build.
 const LONGEST: Duration = Duration::from_millis(10);
 
 const fn pod(
@@ -48,7 +49,7 @@ const fn pod(
     }
 }
 
-/// A database, what speaks to it, and its last backup, which has finished.
+/// A database, its clients, and its last backup, which has completed.
 const PODS: [Pod; 6] = [
     pod(
         ("db", "pg-0"),
@@ -114,8 +115,8 @@ fn world() -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// The kinds that do something; none where their definitions are not at hand.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+/// Loads the kinds that can inject faults. Returns none if the CRDs are not available.
+#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
 fn kinds() -> Vec<Kind> {
     let mut kinds = Vec::new();
     for folder in DEFINED {
@@ -133,15 +134,15 @@ fn kinds() -> Vec<Kind> {
     kinds
 }
 
-/// How many workloads an object that draws from these pods may hit, of all of which its verdict tells; an error where that
-/// tells of less.
+/// Checks that the verdict reports at least as many hits per workload as a draw from these pods can
+/// cause. Returns the number of workloads that may be hit.
 fn sound(
     verdict: &Verdict,
     (list, most): &(Vec<usize>, usize),
     world: &Inventory,
 ) -> Result<usize, String> {
     let assessment = verdict.assessment.as_ref();
-    // What is not known is over every limit.
+    // An unknown blast radius exceeds every limit.
     let known = assessment.is_some_and(|it| it.blast.unknown.is_empty());
     if verdict.decision == Decision::Deny && !known {
         return Ok(0);
@@ -165,14 +166,17 @@ fn sound(
             .map(|it| it.hits as usize);
         let told = told.sum::<usize>();
         if told < hits {
-            return Err(format!("{group}: {hits} may be hit, and {told} are told"));
+            return Err(format!(
+                "{group}: {hits} pods may be hit, but the verdict reports {told}"
+            ));
         }
         hit += usize::from(hits > 0);
     }
     Ok(hit)
 }
 
-/// What selects pods in an object: its spec, or what a Schedule makes again and again.
+/// Returns the part of an object that selects pods: its spec, or the chaos spec embedded in a
+/// Schedule.
 fn selecting(made: &Value) -> &Value {
     let spec = &made["spec"];
     let kind = spec["type"].as_str().filter(|_| made["kind"] == "Schedule");
@@ -182,8 +186,8 @@ fn selecting(made: &Value) -> &Value {
     }
 }
 
-/// A verdict, and how long it takes. The machine may have other things to do: of one that seems slow the quickest of ten
-/// counts, where that is asked for: of the program as it is released.
+/// Returns a verdict and the time it took. The machine may be busy, so in release builds, where the
+/// limit applies, a slow verdict is timed ten times and the fastest time counts.
 fn timed(judged: impl Fn() -> Verdict) -> (Verdict, Duration) {
     let once = || {
         let begun = Instant::now();
@@ -236,7 +240,7 @@ fn whatever_a_definition_allows_gets_a_verdict_that_tells_no_less_than_may_happe
         }
     }
     println!(
-        "{cases} objects, {compared} selections compared, {hitting} of them may hit something, the slowest verdict {:?} (seed {})",
+        "{cases} objects, {compared} selections compared, {hitting} of them may hit a pod, slowest verdict {:?} (seed {})",
         slowest.0, slowest.1
     );
     assert!(compared > cases / 10 && hitting >= compared / 100);
