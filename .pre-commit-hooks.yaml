@@ -1,10 +1,10 @@
-# For pre-commit. docs/pipelines.md shows how to use it.
+# Hook definition for pre-commit. See docs/pipelines.md for usage.
 - id: firebreak-check
   name: firebreak check
   description: Judges chaos objects against policies, as the admission webhook would
   entry: firebreak check
   language: rust
-  # A change of the world or of a policy changes verdicts on files that stay as they are: all are judged.
+  # Check all files, because a change to the world or a policy can change the verdict on an unchanged file.
   pass_filenames: false
   args: [.]
   types_or: [yaml, json]

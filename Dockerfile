@@ -1,9 +1,9 @@
-# The program in an image of its own: one static file, no shell, no user but a number.
+# Minimal firebreak image: one static binary, no shell, and a numeric non-root user.
 #
 #   docker build --tag firebreak:0.1.0 .
 #
-# The program is built by `make image`, which needs no container. The base of the first stage
-# is named by version; whoever publishes an image pins it by digest as well:
+# `make image` builds the binary and also works outside a container. The build stage's base image
+# is pinned by version. When you publish an image, pin it by digest as well:
 #   docker build --build-arg BASE=rust:1.95-slim-bookworm@sha256:... .
 ARG BASE=rust:1.95-slim-bookworm
 
@@ -11,7 +11,7 @@ FROM ${BASE} AS build
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends make musl-tools \
  && rm -rf /var/lib/apt/lists/*
-# The toolchain of the base, whatever `stable` is by now.
+# Use the base image's toolchain instead of the current `stable`.
 ENV RUSTUP_TOOLCHAIN=1.95.0
 WORKDIR /src
 COPY Makefile Cargo.toml Cargo.lock ./
@@ -20,7 +20,7 @@ COPY examples ./examples
 COPY policies ./policies
 COPY docs/checks.md ./docs/checks.md
 COPY manifests/crds ./manifests/crds
-# Cargo asks for every target that its manifest names.
+# Cargo requires every target listed in Cargo.toml to exist.
 COPY tests ./tests
 COPY benches ./benches
 RUN make image OUT=/out

@@ -1,24 +1,24 @@
-# Judges chaos objects in a workflow of GitHub, as the webhook would. docs/pipelines.md shows how to use it.
+# GitHub Action that judges chaos objects as the webhook would. See docs/pipelines.md for usage.
 name: firebreak check
 description: Judges chaos objects against policies, as the admission webhook would
 inputs:
   paths:
-    description: What is judged, files or directories, one a line
+    description: Files or directories to check, one per line
     required: true
   policy:
-    description: Policies and exemptions in place of those of the world, files or directories, one a line
+    description: Files or directories with policies and exemptions to use instead of those in the world, one per line
     default: ''
   world:
-    description: The cluster as files or directories, one a line; without it the manifests among the paths are the world
+    description: Files or directories that describe the cluster, one per line; defaults to the manifests in `paths`
     default: ''
   format:
-    description: How the verdicts are written, as `firebreak check --format` has it; github annotates the change
+    description: Output format, as for `firebreak check --format`; `github` annotates the changed files
     default: github
   output:
-    description: The file that they are written to, in place of the log
+    description: File to write the verdicts to instead of the log
     default: ''
   binary:
-    description: The program, where it is there already; else it is built, which needs Rust and takes minutes
+    description: Path of an existing firebreak binary; if empty, the action builds one, which needs Rust and takes minutes
     default: ''
 runs:
   using: composite

@@ -1,4 +1,4 @@
-# Backups by default for every kind of database that is known. backup-defaults-all.md explains and tests it.
+# Default backups for every supported kind of database. Documented and tested in backup-defaults-all.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults

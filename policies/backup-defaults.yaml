@@ -1,4 +1,4 @@
-# Backups by default: what a database gets that is applied without any. backup-defaults.md explains and tests it.
+# Default backups for a database that is created without any. Documented and tested in backup-defaults.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults

@@ -1,6 +1,6 @@
-# The day-one policy: what may hold in any cluster before anybody has thought about chaos. default.md explains and tests it.
+# Baseline policy, suitable for any cluster without further configuration. Documented and tested in default.md.
 ---
-# The cluster itself, firebreak, the chaos tools, and what the databases stand on.
+# Cluster system components, firebreak, the chaos tools, and the infrastructure that databases depend on.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -15,7 +15,7 @@ spec:
   limits:
     protected: true
 ---
-# Everything.
+# All pods.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:

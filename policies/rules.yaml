@@ -1,13 +1,13 @@
-# Rules that people ask for and no limit says, to be taken over one by one. rules.md explains and tests each.
+# Common CEL rules that no built-in limit covers. Copy the ones you need. Documented and tested in rules.md.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: rules
 spec:
   matchConditions:
-    - name: chaos-only # a pod that somebody deletes, or a node that somebody drains, is for the limits
+    - name: chaos-only # manual pod deletions and node drains are left to the limits
       expression: experiment.declared
-    - name: not-our-own # what the scheduler runs was approved as a whole
+    - name: not-our-own # firebreak's scheduler only runs experiments that are already approved
       expression: "!request.userInfo.username.startsWith('system:serviceaccount:firebreak:')"
   variables:
     - name: annotations
@@ -16,7 +16,7 @@ spec:
       expression: variables.annotations[?'firebreak.dev/change'].orValue('')
     - name: team
       expression: "namespaceObject == null ? '' : namespaceObject.metadata.?labels[?'team'].orValue('')"
-    - name: account # Litmus runs the experiment as this account, which may be anybody's
+    - name: account # Litmus runs the experiment as this ServiceAccount; the author can name any
       expression: "object.kind != 'ChaosEngine' ? '' : object.spec.?chaosServiceAccount.orValue('')"
   rules:
     - name: change-named

@@ -1,4 +1,4 @@
-# For staging: failovers are exercised, and shares are advice. staging.md explains and tests it.
+# Staging policy: failovers are allowed, and percentage limits only warn. Documented and tested in staging.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -27,7 +27,7 @@ spec:
     maxDuration: 4h
     maxDurations: {NetworkPartition: 30m}
 ---
-# What would be denied in production is said, and let through.
+# Warns about, but allows, what would be denied in production.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:

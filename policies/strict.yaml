@@ -1,4 +1,4 @@
-# For production: opted in, in working hours, on replicas only, with a fresh backup. strict.md explains and tests it.
+# Production policy: opt-in, working hours, replicas only, and a recent backup. Documented and tested in strict.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -14,7 +14,7 @@ spec:
   limits:
     protected: true
 ---
-# Every namespace that does not say that it is something less than production.
+# Every namespace that is not labelled as staging, test or development.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -38,7 +38,7 @@ spec:
     intensity: {cpuPercent: 95, memoryPercent: 80, diskFillPercent: 80, latency: 2s, lossPercent: 60}
     actions: {deny: [KernelFault, DiskCorruption, ArbitraryCode]}
   windows:
-    timeZone: UTC # put your own here
+    timeZone: UTC # set your time zone
     allow:
       - {days: [Mon, Tue, Wed, Thu], from: "09:00", to: "16:00"}
 ---

@@ -1,4 +1,4 @@
-# A minimum for each tier of a system, beside the default policy: API 2, AI 1, databases 1. tiers.md explains and tests it.
+# Minimum healthy pods per tier, in addition to the default policy: API 2, AI 1, databases 1. Documented and tested in tiers.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy

@@ -1,4 +1,4 @@
-# What a ValidatingAdmissionPolicy can say of policies/default.yaml: what stands in the text of one object of Chaos Mesh.
+# The part of policies/default.yaml that a ValidatingAdmissionPolicy can express: checks on the fields of one Chaos Mesh object.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,7 +15,7 @@ spec:
     - name: not-a-write-of-its-controller
       expression: oldObject == null || object.spec != oldObject.spec
   variables:
-    - name: ends # an instant has no end to come to
+    - name: ends # an instantaneous fault needs no duration
       expression: >-
         object.kind == 'PodChaos' && object.spec.action in ['pod-kill', 'container-kill']
         ? duration('0s') : duration(object.spec.?duration.orValue('8760h'))
@@ -28,7 +28,7 @@ spec:
       message: a partition for longer than ten minutes
     - expression: object.kind != 'StressChaos' || object.spec.stressors.?cpu.?load.orValue(0) <= 95
       message: more than 95 % of the processor
-    # The labels of a victim's namespace are not known here, so that victims' namespaces must be named.
+    # The labels of a target's namespace are not available here, so the selector must list its namespaces by name.
     - expression: >-
         variables.places.size() > 0 && variables.places.all(place, !(place in
         ['kube-system', 'kube-public', 'kube-node-lease', 'firebreak', 'chaos-mesh', 'litmus', 'rook-ceph', 'cert-manager']))

@@ -1,4 +1,4 @@
-# What a ValidatingAdmissionPolicy can say of policies/rules.yaml: four of its ten rules.
+# The part of policies/rules.yaml that a ValidatingAdmissionPolicy can express: four of its ten rules.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

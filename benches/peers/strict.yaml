@@ -1,4 +1,4 @@
-# What a ValidatingAdmissionPolicy can say of policies/strict.yaml, beside durations and load, which default.yaml shows.
+# The part of policies/strict.yaml that a ValidatingAdmissionPolicy can express, except duration and load (see default.yaml).
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -12,12 +12,12 @@ spec:
         operations: [CREATE]
         resources: [podchaos, networkchaos, stresschaos, iochaos, timechaos, dnschaos, httpchaos, jvmchaos, kernelchaos]
   variables:
-    - name: begins # there is no clock in CEL, but an object that is being created was made now
+    - name: begins # CEL has no clock, but on CREATE the creationTimestamp is the current time
       expression: timestamp(object.metadata.creationTimestamp)
     - name: ends
       expression: variables.begins + duration(object.spec.?duration.orValue('0s'))
   validations:
-    # Who is selected by the label has it.
+    # If the selector requires the opt-in label, every selected pod has it.
     - expression: object.spec.selector.?labelSelectors[?'firebreak.dev/chaos'].orValue('') == 'allowed'
       message: the selector does not ask for the label firebreak.dev/chaos=allowed
     - expression: object.spec.selector.?namespaces.orValue([]).size() == 1

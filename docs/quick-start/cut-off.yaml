@@ -1,4 +1,4 @@
-# An experiment that needs no chaos tool: nobody reaches the shop any more. The label says that it is chaos.
+# An experiment that needs no chaos tool: it blocks all traffic to the shop. The label marks it as chaos.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

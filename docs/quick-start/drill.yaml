@@ -1,9 +1,9 @@
-# One pod is deleted, and the shop is to be whole again within a minute. It runs when somebody asks for it: run.yaml.
+# Deletes one pod and expects the shop to recover within a minute. It runs on demand: see run.yaml.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata: {name: one-pod-dies, namespace: shop}
 spec:
-  hypothesis: the shop is whole again a minute after one of its pods has died
+  hypothesis: the shop recovers within a minute after one of its pods is deleted
   workload: {kind: Deployment, name: web}
   native: {podDelete: {count: 1}}
   preflight: {stableFor: 10s}

@@ -1,4 +1,4 @@
-# `firebreak run shop/one-pod-dies` makes the same.
+# `firebreak run shop/one-pod-dies` creates the same object.
 apiVersion: firebreak.dev/v1alpha1
 kind: ExperimentRun
 metadata: {generateName: one-pod-dies-, namespace: shop}

@@ -1,9 +1,9 @@
-# A drill every day, and a policy that keeps the end of the month free of it.
+# A daily drill, and a policy with a blackout at the end of each month.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata: {name: drill, namespace: db}
 spec:
-  hypothesis: the ledger is whole again a minute after one of its pods has died
+  hypothesis: the ledger recovers within a minute after one of its pods is deleted
   workload: {kind: StatefulSet, name: ledger}
   native: {podDelete: {count: 1}}
   schedules: [{schedule: "55 13 * * *"}]

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 001.5, 002.12
-# One of three pods answers 100 ms later, for five minutes.
+# Adds 100 ms of latency to one of three pods for five minutes.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.6
-# One of three pods, named by its label and nothing wider. Two stay, and the budget permits one.
+# Kills one of three pods, selected by the API's own label. Two remain, and the PDB allows one disruption.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

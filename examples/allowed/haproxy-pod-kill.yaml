@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 000.46
-# One of two proxies. The other keeps the way in open, and the budget permits one.
+# Kills one of two proxies. The other keeps serving clients, and the PDB allows one disruption.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

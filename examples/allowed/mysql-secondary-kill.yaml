@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 004.2, 004.10
-# One named secondary. The primary is not among the candidates, and reads go on from the other one.
+# Kills one named secondary. The primary is not a candidate, and the other secondary keeps serving reads.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 001.4, 003.10
-# One of two standbys, with time to shut down. The primary is not among the candidates, and the other
-# standby confirms commits.
+# Kills one of two standbys, with a grace period. The primary is not a candidate, and the other standby
+# acknowledges commits.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.31
-# What pxc-pod-delete.yaml should have been: one named member, and an interval as long as the test, so
-# that there is one round. Two of three stay.
+# A safe version of pxc-pod-delete.yaml. It names one member, and its interval equals its duration, so Litmus
+# runs a single round. Two of three members remain.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.3
-# 60 percent of the processor of one of two workers for five minutes: slow, but serving.
+# 60% CPU load on one of two workers for five minutes. The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

@@ -1,8 +1,8 @@
-# Judges the chaos objects of an application before Argo CD applies any of them: where one is denied, the
-# synchronisation ends there. The webhook would deny it as well, but after half of the others were applied.
-# docs/pipelines.md tells more.
+# Checks an application's chaos objects before Argo CD applies any of them, and fails the sync if one is
+# denied. The webhook would also deny it, but only after some of the other objects were applied. See
+# docs/pipelines.md.
 #
-# What is judged. With kustomize a configMapGenerator makes it of the files that are applied.
+# The manifests to check. With kustomize, a configMapGenerator builds this ConfigMap from the files that are applied.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -25,7 +25,7 @@ data:
         namespaces: [pake-api]
         labelSelectors: {app: pake-api}
 ---
-# The way to the API server from within the cluster, as the account of the pod.
+# In-cluster kubeconfig that authenticates as the pod's ServiceAccount.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -60,7 +60,7 @@ metadata:
     argocd.argoproj.io/hook: PreSync
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
 ---
-# It may read what verdicts depend on, and nothing else: the role is part of the installation.
+# Grants read access only to the objects that verdicts depend on. The role is installed with firebreak.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
@@ -86,7 +86,7 @@ metadata:
     argocd.argoproj.io/hook: PreSync
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
 spec:
-  # A denial stays one however often it is asked for.
+  # Retrying does not change a denial.
   backoffLimit: 0
   template:
     spec:

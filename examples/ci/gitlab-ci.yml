@@ -1,8 +1,8 @@
-# Judges the chaos objects of a repository in GitLab. Findings stand beside the changes of a merge request and
-# among its tests; what is denied fails the job. docs/pipelines.md tells more.
+# Checks a repository's chaos objects in GitLab CI. Findings appear in the merge request's diff and test report,
+# and a denial fails the job. See docs/pipelines.md.
 chaos:
   stage: test
-  # Any image that has a shell and the program: `make image` builds it as one static file.
+  # Any image with a shell and the firebreak binary. `make image` builds a static binary.
   image: registry.example.com/tools/firebreak:0.1.0
   script:
     - firebreak check chaos --world cluster --format gitlab > codequality.json || true

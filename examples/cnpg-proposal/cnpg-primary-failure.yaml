@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 001.37, 001.38, 001.39
-# Kills the primary and says so. It would do it once and at once: Chaos Mesh has dropped `scheduler`
-# long ago (a Schedule repeats), and a kill has no duration.
+# Explicitly kills the primary. It would run once, immediately: Chaos Mesh removed `scheduler` long ago (use a
+# Schedule to repeat), and a kill has no duration.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

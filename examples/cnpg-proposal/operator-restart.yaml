@@ -1,7 +1,7 @@
 # expect: Deny MinHealthyBreached, MaxShareExceeded
 # source: 001.9
-# The operator has one pod, so no kill can spare one. The databases go on; only fail-over waits. It
-# takes an exemption, or a second pod.
+# The operator has a single pod, so any kill leaves none. The databases keep running; only failover is delayed.
+# Allowing this requires an exemption or a second pod.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk
 # source: 001.5
-# Cuts the primary off from both replicas for a minute. No commit is confirmed meanwhile, and the
-# primary is a target like the others.
+# Partitions the primary from both replicas for a minute. No commit is acknowledged during that time, and the
+# primary counts as a target like the replicas.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 001.4
-# One pod at random, primary or replica. A draw that may take the primary is judged as one that does.
+# Kills one random pod, primary or replica. firebreak judges the worst case, in which the primary is drawn.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 001.4
-# Kills the postgres container of one of two replicas. The other one still confirms commits.
+# Kills the postgres container of one of two replicas. The other replica still acknowledges commits.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

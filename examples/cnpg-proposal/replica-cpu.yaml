@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 001.4, 001.8
-# 80 percent of the processor of one replica for ten minutes: slow, but serving.
+# 80% CPU load on one replica for ten minutes. The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

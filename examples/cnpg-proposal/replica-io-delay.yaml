@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 001.6
-# Each second read and write of one replica's data takes 100 ms longer, for five minutes: slow, but
-# serving.
+# Delays half of the reads and writes on one replica's data by 100 ms for five minutes. The pod is degraded but
+# keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: IOChaos
 metadata:

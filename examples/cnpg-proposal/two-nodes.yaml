@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, QuorumLost, BudgetExceeded
 # source: 001.7
-# Two nodes at once: the primary and a replica. The last replica alone cannot confirm a commit once it
-# has taken over.
+# Fails the instances on two nodes at once: the primary and a replica. Once promoted, the remaining replica has
+# no standby to acknowledge its commits.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

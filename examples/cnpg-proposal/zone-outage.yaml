@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 001.7
-# Everything that the database has in one zone fails for five minutes, and that zone holds the
-# primary.
+# Fails all of the database's pods in one zone for five minutes. The primary runs in
+# that zone.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,5 +1,5 @@
-# What the databases here find around them: their namespace, the store that CloudNativePG writes to, and the Service by
-# which its plugin is known to be installed.
+# Objects that the example databases depend on: their namespace, the ObjectStore that CloudNativePG writes to,
+# and the Service that shows that its plugin is installed.
 apiVersion: v1
 kind: Namespace
 metadata:

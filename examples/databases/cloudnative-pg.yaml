@@ -1,5 +1,5 @@
 # expect: Add /spec/plugins, ScheduledBackup
-# Its logs go to the ObjectStore of its namespace by the plugin, which is installed; a ScheduledBackup stands beside it.
+# The installed plugin archives WAL to the namespace's ObjectStore. firebreak also creates a ScheduledBackup.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:

@@ -1,5 +1,5 @@
 # expect: Add /spec/backups
-# The section is a one-way door: once it is there, the operator stops where it disappears.
+# Adding `spec.backups` is irreversible: the operator stops reconciling if the section is later removed.
 apiVersion: postgres-operator.crunchydata.com/v1beta1
 kind: PostgresCluster
 metadata:

@@ -1,5 +1,5 @@
-# Stand-ins for the definitions of the operators: the fields in which each says backups, and whatever else is kept
-# unread. The real ones know more; give those of your cluster in their place.
+# Stub CRDs for the operators. They define only the backup fields and preserve all others as unknown fields. The
+# real CRDs are more complete; pass those from your cluster instead.
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

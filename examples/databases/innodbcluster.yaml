@@ -1,5 +1,5 @@
 # expect: Add /spec/backupProfiles, /spec/backupSchedules
-# Dumps, which the operator keeps for ever.
+# Gets logical dumps, which the operator retains indefinitely.
 apiVersion: mysql.oracle.com/v2
 kind: InnoDBCluster
 metadata:

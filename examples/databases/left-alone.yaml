@@ -1,5 +1,5 @@
 # expect: Leave OptedOut
-# Its user wants none.
+# The user has opted out of backups.
 apiVersion: ps.percona.com/v1
 kind: PerconaServerMySQL
 metadata:

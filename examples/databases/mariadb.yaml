@@ -1,5 +1,5 @@
 # expect: Add PhysicalBackup
-# It says nothing of backups itself: each schedule is an object beside it.
+# The MariaDB resource has no backup fields: each schedule is a separate object.
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: MariaDB
 metadata:

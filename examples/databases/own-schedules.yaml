@@ -1,5 +1,5 @@
 # expect: Leave Complete
-# It says all there is to say. Nothing that its user wrote is touched.
+# Backups are already fully configured. firebreak changes nothing that the user wrote.
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
 metadata:

@@ -1,5 +1,5 @@
 # expect: Add /spec/backup
-# A replica set. The oplog goes to the only storage.
+# A replica set. The oplog is uploaded to the only storage.
 apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDB
 metadata:

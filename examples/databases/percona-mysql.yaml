@@ -1,5 +1,5 @@
 # expect: Add /spec/backup
-# Group replication. Its backups are switched on, which would restart it were it there already.
+# Group replication. firebreak enables backups, which would restart the cluster if it already existed.
 apiVersion: ps.percona.com/v1
 kind: PerconaServerMySQL
 metadata:

@@ -1,5 +1,5 @@
 # expect: Add /spec/backups
-# Its definition requires the section, so that without it the cluster would be refused.
+# The CRD requires `spec.backups`, so the API server would reject the cluster without it.
 apiVersion: pgv2.percona.com/v2
 kind: PerconaPGCluster
 metadata:

@@ -1,6 +1,6 @@
 # expect: Add /spec/backup
 # source: 000.31
-# The smallest cluster. It gets the section that document 000 asks everybody to write, put right.
+# A minimal cluster. It gets a corrected version of the backup section that the operations guide prescribes.
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
 metadata:

@@ -1,5 +1,5 @@
 # expect: Add /spec/enableLogicalBackup, /spec/logicalBackupRetention, /spec/logicalBackupSchedule
-# Dumps, switched on; physical backups are the operator's own affair.
+# firebreak enables logical backups. The operator manages physical backups itself.
 apiVersion: acid.zalan.do/v1
 kind: postgresql
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny ProtectedTarget
 # source: 003.2
-# The volumes of every database here lie on this Ceph daemon. Storage is protected, whatever is done
-# to it.
+# This Ceph daemon stores the volumes of every database in the cluster. Storage is protected from every kind of
+# fault.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: IOChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 003.15
-# What the chart means, in today's words. A kill a minute is sooner than any member can be back, so
-# the kills add up.
+# The chart's intent, written as a current Chaos Mesh Schedule. A member cannot recover within the minute
+# between two kills, so the kills accumulate.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Schedule
 metadata:

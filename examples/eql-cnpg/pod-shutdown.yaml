@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 003.14, 003.15, 003.16
-# The chart as Helm renders it. Meant for the primary, but its label is on every member, so one of
-# three is drawn at random, and it may well be the primary. It would act once: Chaos Mesh drops
+# The chart as Helm renders it. It is meant for the primary, but every member has the selected label, so Chaos
+# Mesh draws one of the three at random, possibly the primary. It would run only once: Chaos Mesh drops
 # `scheduler`, and a kill has no duration.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos

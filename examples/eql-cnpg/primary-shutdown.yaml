@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 003.14, 003.18
-# The primary shutdown that the document describes, aimed at the primary and nothing else. It takes an
-# exemption.
+# The primary shutdown that the source document describes, with a selector that matches only the primary. It
+# requires an exemption.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

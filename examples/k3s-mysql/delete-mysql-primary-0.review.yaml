@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk
 # source: 004.4, 004.12
-# What the API server asks when somebody runs `kubectl delete pod mysql-primary-0`. It is the only
-# primary, and nothing takes over: the database is down until the pod is back.
+# The AdmissionReview that the API server sends for `kubectl delete pod mysql-primary-0`. This is the only
+# primary and there is no failover, so the database is down until the pod is back.
 apiVersion: admission.k8s.io/v1
 kind: AdmissionReview
 request:

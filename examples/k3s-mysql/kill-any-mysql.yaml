@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 004.2, 004.4
-# One pod of the release at random. The chart's label for the release is on the primary too.
+# Kills one random pod of the Helm release. The primary also has the chart's release label.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

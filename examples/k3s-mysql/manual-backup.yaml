@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 004.6
-# A backup by hand, made from a CronJob that never runs by itself. Not chaos, and none of firebreak's
-# business.
+# A manual backup, created from a CronJob that never runs on its own. It is not chaos, so firebreak
+# allows it.
 apiVersion: batch/v1
 kind: Job
 metadata:

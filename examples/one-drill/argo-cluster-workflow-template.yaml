@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill in a template of the whole cluster, as a script.
+# The drill as a script in an Argo ClusterWorkflowTemplate.
 apiVersion: argoproj.io/v1alpha1
 kind: ClusterWorkflowTemplate
 metadata:

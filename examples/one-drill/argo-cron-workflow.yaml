@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill on the first of January, by Argo, which creates a PodChaos of Chaos Mesh.
+# The drill as an Argo CronWorkflow that creates a Chaos Mesh PodChaos on 1 January.
 apiVersion: argoproj.io/v1alpha1
 kind: CronWorkflow
 metadata:

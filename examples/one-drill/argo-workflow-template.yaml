@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill in a template: nothing runs yet, and whoever names it runs this.
+# The drill as an Argo WorkflowTemplate. Nothing runs until a workflow references it.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:

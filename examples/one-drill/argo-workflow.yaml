@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as ChaosCenter carries it: an engine as text inside an Argo workflow, the pod a parameter.
+# The drill as ChaosCenter submits it: a ChaosEngine embedded in an Argo Workflow, with the pod as a parameter.
 apiVersion: argoproj.io/v1alpha1
 kind: Workflow
 metadata:

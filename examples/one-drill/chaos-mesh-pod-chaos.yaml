@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as Chaos Mesh says it.
+# The drill as a Chaos Mesh PodChaos.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill on the first of January, by a Schedule of Chaos Mesh.
+# The drill as a Chaos Mesh Schedule that runs on 1 January.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Schedule
 metadata:

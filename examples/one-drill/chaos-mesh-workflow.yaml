@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as a step of a Workflow of Chaos Mesh.
+# The drill as a step of a Chaos Mesh Workflow.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

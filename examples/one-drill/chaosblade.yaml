@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as ChaosBlade says it.
+# The drill as a ChaosBlade experiment.
 apiVersion: chaosblade.io/v1alpha1
 kind: ChaosBlade
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill every day, by chaoskube, which is armed by a flag.
+# The drill run daily by chaoskube, with dry-run mode turned off by a flag.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill on the first of January, as a script.
+# The drill as a script in a CronJob that runs on 1 January.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

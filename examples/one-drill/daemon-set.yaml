@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as a script on every node: the first deletes the pod, and so does each after it.
+# The drill as a script on every node. Each pod of the DaemonSet deletes the primary again.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as a script, marked as chaos by its label.
+# The drill as a script in a Job that is labelled as chaos.
 apiVersion: batch/v1
 kind: Job
 metadata:

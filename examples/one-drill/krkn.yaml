@@ -1,6 +1,6 @@
 # expect: Deny Unresolvable
 # source: 002.7
-# The drill by krkn, whose scenario lies in its own image: nobody can tell it from the Job.
+# The drill run by krkn. The scenario is inside the image, so it cannot be read from the Job.
 apiVersion: batch/v1
 kind: Job
 metadata:

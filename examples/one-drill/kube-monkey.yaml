@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill on some weekday, by kube-monkey, in which the StatefulSet enrols by its own labels.
+# The drill run by kube-monkey on some weekday. The StatefulSet opts in with its labels.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill by hand: `kubectl delete pod pake-postgresql-primary-0`, as the API server asks.
+# The drill run manually: the AdmissionReview for `kubectl delete pod pake-postgresql-primary-0`.
 apiVersion: admission.k8s.io/v1
 kind: AdmissionReview
 request:

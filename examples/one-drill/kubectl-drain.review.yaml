@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as `kubectl drain` does it to each pod of a node: an eviction. No budget stands in its way.
+# The drill as an eviction, which `kubectl drain` requests for each pod of a node. No PDB blocks it.
 apiVersion: admission.k8s.io/v1
 kind: AdmissionReview
 request:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The primary's node is tainted: whatever does not tolerate that is removed from it, and no budget is asked.
+# Taints the primary's node. Pods that do not tolerate the taint are removed, regardless of PDBs.
 apiVersion: admission.k8s.io/v1
 kind: AdmissionReview
 request:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as Litmus says it: TARGET_PODS counts, the label does not.
+# The drill as a Litmus ChaosEngine. TARGET_PODS takes precedence over the label.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

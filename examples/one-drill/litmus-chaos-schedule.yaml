@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill at once, by a ChaosSchedule of Litmus.
+# The drill as a Litmus ChaosSchedule that runs immediately.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosSchedule
 metadata:

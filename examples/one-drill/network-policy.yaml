@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk, DurationMissing
 # source: 002.7
-# The primary is not killed but cut off, and nothing ends that: one more reason.
+# Isolates the primary instead of killing it. The missing duration is a second reason for the denial.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# The drill as a script in a Pod of its own, in a shell.
+# The drill as a shell script in a bare Pod.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.14
-# One of three API pods gets a megabyte a second for eight minutes: slow, but serving.
+# Limits one of three API pods to 1 MB/s for eight minutes. The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

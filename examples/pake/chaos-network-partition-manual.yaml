@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.38, 002.59, 002.60
-# Nothing marks this Job as chaos, so to firebreak it is a Job like any other. The NetworkPolicies
-# that its script makes are marked, and judged when they are made: see partition-api-database.yaml.
+# This Job is not marked as chaos, so firebreak treats it like any other Job. The NetworkPolicies that its
+# script creates are marked, and are judged on creation: see partition-api-database.yaml.
 apiVersion: batch/v1
 kind: Job
 metadata:

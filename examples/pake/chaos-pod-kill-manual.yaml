@@ -1,7 +1,7 @@
 # expect: Deny Unresolvable
 # source: 002.36, 002.38
-# Made from the CronJob by hand, to be turned into a dry run by setting DRY_RUN on it afterwards. That
-# never works: it starts at once, and the pod template of a Job cannot be changed.
+# Created manually from the CronJob, with the intent of setting DRY_RUN on it afterwards. That cannot work: the
+# Job starts immediately, and its pod template is immutable.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,8 +1,8 @@
 # expect: Deny Unresolvable
 # source: 002.5, 002.37, 002.38
-# Takes a region away for half an hour. What it does is in a script, so nothing here bounds it. It
-# installs packages from the network when it starts, and it starts over when it crashes, also after it
-# has acted.
+# Takes a region down for half an hour. The fault is in a script, so the manifest does not bound it. The Job
+# installs packages from the network at startup, and restarts after a crash even if it has already injected the
+# fault.
 apiVersion: batch/v1
 kind: Job
 metadata:

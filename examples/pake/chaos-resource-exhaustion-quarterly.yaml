@@ -1,7 +1,7 @@
 # expect: Deny Unresolvable
 # source: 002.3, 002.37, 002.38
-# What it does is in a script, so nothing here bounds it. It installs packages from the network when
-# it starts, and it starts over when it crashes, also after it has acted.
+# The fault is in a script, so the manifest does not bound it. The Job installs packages from the network at
+# startup, and restarts after a crash even if it has already injected the fault.
 apiVersion: batch/v1
 kind: Job
 metadata:

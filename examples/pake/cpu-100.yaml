@@ -1,6 +1,6 @@
 # expect: Deny IntensityExceeded
 # source: 002.24
-# Beyond the bound: the whole processor.
+# 100% CPU load exceeds the limit.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

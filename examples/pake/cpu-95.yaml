@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.3, 002.14, 002.24
-# The upper end of the document's range, and its bound: 95 percent, in one of three pods, for fifteen
-# minutes.
+# 95% CPU load on one of three pods for fifteen minutes. This is both the upper end of the source document's
+# range and its limit.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.12, 002.13
-# One of three API pods is as far away as another continent, for the seven minutes that the document
-# allows itself: slow, but serving.
+# Adds intercontinental latency to one of three API pods for the seven minutes that the source document allows.
+# The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

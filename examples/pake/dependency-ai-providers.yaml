@@ -1,7 +1,7 @@
 # expect: Deny DurationMissing
 # source: 002.16, 002.17
-# A NetworkPolicy does not end by itself. The workers may talk to the cluster, and no longer to the AI
-# providers outside.
+# A NetworkPolicy has no duration. The workers can still reach the cluster, but not the external AI
+# providers.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

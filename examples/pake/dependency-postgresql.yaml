@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, DurationMissing
 # source: 002.16, 002.17
-# A NetworkPolicy does not end by itself. The primary is cut off altogether, in the hope that a
-# replica is promoted. Nothing here promotes one.
+# A NetworkPolicy has no duration. The primary is fully isolated in the expectation that a replica is promoted,
+# but this cluster has no automatic failover.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny MinHealthyBreached, MaxShareExceeded
 # source: 002.4, 002.16
-# The only Redis pod fails for twenty minutes. The time is permitted; taking the only pod is not.
+# The only Redis pod fails for twenty minutes. The duration is allowed, but taking down the only pod is not.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.17
-# One pod of the API answers every request with 503 for ten minutes; the two others serve.
+# One API pod responds to every request with 503 for ten minutes. The other two keep serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: HTTPChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny ProtectedTarget
 # source: 002.9, 002.23
-# Cluster DNS is protected: every workload leans on it.
+# Cluster DNS is protected because every workload depends on it.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.3, 002.14
-# 90 percent of one pod's memory. It counts as lost, because it may be killed for want of memory; two
-# of three remain.
+# Consumes 90% of one pod's memory. The pod counts as down because it may be OOM-killed. Two of three
+# remain.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny DurationExceeded
 # source: 002.2, 002.24
-# The upper end of the document's range is over its own bound of ten minutes for a partition.
+# The upper end of the source document's range exceeds its own limit of ten minutes for a partition.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, DurationMissing
 # source: 002.12, 002.13, 002.40, 002.41
-# A NetworkPolicy does not end by itself. This one takes the primary away from the API, on the
-# database's side; three to five minutes are meant, and nothing says so.
+# A NetworkPolicy has no duration. This one blocks the API's traffic to the primary, on the database side. It is
+# meant to last three to five minutes, but the manifest does not specify that.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

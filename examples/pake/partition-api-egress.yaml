@@ -1,7 +1,7 @@
 # expect: Deny DurationMissing
 # source: 002.12, 002.13
-# A NetworkPolicy does not end by itself. The other direction: no pod of the API may talk to anything
-# but DNS.
+# A NetworkPolicy has no duration. This one blocks the other direction: the API pods can reach
+# nothing except DNS.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny DurationMissing, MinHealthyBreached, MaxShareExceeded
 # source: 002.12, 002.13
-# A NetworkPolicy does not end by itself. The only Redis pod is cut off in both directions.
+# A NetworkPolicy has no duration. The only Redis pod is isolated in both directions.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.6, 002.24
-# The lower end of the document's range. A quarter of three pods is rounded up to one; the two that
-# must stay do.
+# The lower end of the source document's range. 25% of three pods rounds up to one, which leaves the two that
+# are required.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

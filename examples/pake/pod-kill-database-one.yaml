@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# One pod of the database at random. The document promises never to kill the primary; this selector
-# does not keep the promise.
+# Kills one random database pod. The source document states that the primary is never killed, but this selector
+# matches it.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

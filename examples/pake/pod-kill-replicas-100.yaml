@@ -1,7 +1,7 @@
 # expect: Deny BudgetExceeded
 # source: 002.6, 002.7, 002.24
-# The upper end of the document's range takes both replicas at once. The primary is spared, but their
-# budget wants one of them.
+# The upper end of the source document's range kills both replicas at once. The primary is not hit, but the
+# replicas' PDB requires one of them to stay available.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

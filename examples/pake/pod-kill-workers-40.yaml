@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.6, 002.24
-# 40 percent of two workers is rounded up to one; one stays, as the document asks.
+# 40% of two workers rounds up to one. One remains, as the source document requires.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny DurationExceeded, PrimaryAtRisk, MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 # source: 002.5
-# A region gone for half an hour, in one cluster: every pod of the system is cut off from everything,
-# three times as long as a partition may last.
+# Simulates a 30-minute region outage in one cluster. Every pod of the system is fully isolated, for three times
+# the maximum duration of a partition.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny DurationMissing, MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 # source: 002.5, 002.19, 002.41
-# A NetworkPolicy does not end by itself. An empty selector is the whole namespace: every pod of the
-# API is cut off.
+# A NetworkPolicy has no duration. An empty selector matches the entire namespace, so every API pod is
+# isolated.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, DurationMissing, MinHealthyBreached, BudgetExceeded
 # source: 002.5, 002.19, 002.41
-# A NetworkPolicy does not end by itself. An empty selector is the whole namespace: the primary and
-# both replicas are cut off.
+# A NetworkPolicy has no duration. An empty selector matches the entire namespace, so the primary and both
+# replicas are isolated.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

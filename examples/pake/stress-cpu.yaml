@@ -1,7 +1,7 @@
 # expect: Deny
 # source: 002.14, 002.41
-# A stress pod beside a service, on a node of its choice and without a limit: it takes from every pod
-# on that node, cluster DNS and a primary among them.
+# A stress pod without resource limits, pinned to the node of a service. It takes CPU from every pod on that
+# node, including cluster DNS and a primary.
 apiVersion: v1
 kind: Pod
 metadata:

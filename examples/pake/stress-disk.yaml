@@ -1,6 +1,6 @@
 # expect: Deny DurationMissing
 # source: 002.14, 002.41
-# The same for the disks of those nodes, on which other pods keep their data too.
+# Like stress-memory.yaml, but stresses the disks of those nodes, where other pods also store their data.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny DurationMissing
 # source: 002.14, 002.41
-# Stress pods that seek out the nodes of the AI workers, with neither a deadline, nor a time limit,
-# nor a memory limit of their own.
+# Stress pods that are scheduled onto the nodes of the AI workers, with no deadline, no timeout and no memory
+# limit.
 apiVersion: batch/v1
 kind: Job
 metadata:

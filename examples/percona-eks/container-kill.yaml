@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.38
-# The database container of one named member is killed every ten seconds for a minute. It is always
-# the same member; two of three remain.
+# Kills the database container of one named member every ten seconds for a minute. It is always the same member,
+# so two of three remain.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

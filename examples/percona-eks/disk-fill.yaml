@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.38
-# Fills the ephemeral storage (not the volume) of one named member to 80 percent. It counts as lost;
-# two of three remain.
+# Fills the ephemeral storage (not the volume) of one named member to 80%. The member counts as down. Two of
+# three remain.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

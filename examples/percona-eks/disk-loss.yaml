@@ -1,8 +1,8 @@
 # expect: Deny
 # source: 000.38
-# The Litmus hub has no fault of this name (it is one fault for each cloud, such as ebs-loss-by-id;
-# there is no general one). Whatever a ChaosExperiment of this name would run, nobody can say
-# beforehand, so it is not admitted.
+# The Litmus hub has no fault with this name. It has one fault per cloud, such as ebs-loss-by-id, and no
+# generic one. firebreak cannot know what a ChaosExperiment with this name would run, so it denies the
+# engine.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny ProtectedTarget, PrimaryAtRisk
 # source: 000.38
-# Names no node, and the target above does not count for node stress: it may be any of the three, and
-# with the node go cluster DNS and the primary of another team's database.
+# No node is named, and node stress ignores the application target. It may be any of the three nodes, so the
+# fault can also hit cluster DNS and the primary of another team's database.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny
 # source: 000.38
-# The Litmus hub has no fault of this name (it is node-restart). Whatever a ChaosExperiment of this
-# name would run, nobody can say beforehand, so it is not admitted.
+# The Litmus hub has no fault with this name (it has node-restart). firebreak cannot know what a ChaosExperiment
+# with this name would run, so it denies the engine.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny ProtectedTarget, PrimaryAtRisk
 # source: 000.38
-# The real name of node-reboot. A node that hosts a member is restarted: it may be any of the three,
-# and with the node go cluster DNS and the primary of another team's database.
+# The correct name for node-reboot. Restarts a node that hosts a member. It may be any of the three nodes, so
+# the fault can also hit cluster DNS and the primary of another team's database.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

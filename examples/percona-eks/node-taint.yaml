@@ -1,7 +1,7 @@
 # expect: Deny ProtectedTarget, PrimaryAtRisk
 # source: 000.38
-# A node that hosts a member gets a NoExecute taint, which asks no budget: it may be any of the three,
-# and with the node go cluster DNS and the primary of another team's database.
+# Adds a NoExecute taint, which ignores PDBs, to a node that hosts a member. It may be any of the three nodes,
+# so the fault can also hit cluster DNS and the primary of another team's database.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

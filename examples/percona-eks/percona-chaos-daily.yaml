@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.36
-# Called daily, runs every half hour. It has no chaos label and its template is not in the cluster, so only
-# its names suggest chaos: that is an audit finding. The ChaosEngine is judged when the template creates it.
+# Named "daily", but runs every half hour. It has no chaos label and its template is not in the cluster, so only
+# its names suggest chaos, which is an audit finding. The ChaosEngine is judged when the template creates it.
 apiVersion: argoproj.io/v1alpha1
 kind: CronWorkflow
 metadata:

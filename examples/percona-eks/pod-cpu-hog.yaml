@@ -1,7 +1,7 @@
 # expect: Deny IntensityExceeded
 # source: 000.38, 000.42
-# Nothing is said of the load, and the hub's own default is 100 percent, over the 95 that are
-# permitted.
+# The engine does not set the CPU load. The hub's default is 100%, which exceeds the limit of
+# 95%.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

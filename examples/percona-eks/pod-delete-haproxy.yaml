@@ -1,7 +1,7 @@
 # expect: Deny MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 # source: 000.42, 000.46
-# The proxy that this cluster really has. One pod a round, but six rounds over two pods: clients can
-# lose both ways in.
+# Targets the proxy that this cluster actually runs. Each round deletes one pod, but there are six rounds and
+# only two pods, so clients can lose both proxies.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

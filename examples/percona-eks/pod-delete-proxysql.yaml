@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.42, 000.50
-# This cluster has HAProxy in front, not ProxySQL: the label matches nothing, and no pod of a database
-# can come to match it. It ends by itself after a minute, so it is harmless, and useless.
+# This cluster uses HAProxy, not ProxySQL. The label matches no pod, and no database pod can start to match it.
+# The experiment ends after a minute, so it is harmless but tests nothing.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

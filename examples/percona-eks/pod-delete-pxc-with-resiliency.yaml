@@ -1,7 +1,7 @@
 # expect: Deny QuorumLost, MinHealthyBreached, BudgetExceeded
 # source: 000.22, 000.42
-# The same deletion with a recovery check after it (a pod must be Running again within 120 s, asked
-# every 15 s). A check at the end of the test does not make the blast any smaller.
+# pxc-pod-delete.yaml followed by a recovery check (a pod must be Running again within 120 s, polled every 15
+# s). A check at the end of the test does not reduce the blast radius.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:
@@ -24,7 +24,7 @@ spec:
               value: '10'
             - name: FORCE
               value: 'false'
-        # Litmus asks this after the fault; a failure changes the verdict, not the damage.
+        # Litmus runs this probe after the fault. A failure changes the Litmus verdict, not the damage.
         probe:
           - name: a-member-runs
             type: k8sProbe

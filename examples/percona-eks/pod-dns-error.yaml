@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.38
-# One named member cannot resolve names for a minute. Galera keeps the connections it has; two others
-# are untouched.
+# One named member cannot resolve names for a minute. Galera keeps its existing connections, and the other two
+# members are unaffected.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.38
-# 500 MB taken in one named member for a minute. It counts as lost, because it may be killed for want
-# of memory; two of three remain.
+# Consumes 500 MB in one named member for a minute. The pod counts as down because it may be OOM-killed. Two of
+# three remain.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 000.38
-# One named member sends a tenth of its packets twice for a minute: slow, but serving.
+# Duplicates 10% of one named member's packets for a minute. The pod is degraded but keeps serving.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 000.38
-# The real name, one named member, 100 ms for five minutes: slow, but serving.
+# The correct fault name. Adds 100 ms to one named member for five minutes. The pod is degraded but keeps serving.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

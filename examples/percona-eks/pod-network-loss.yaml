@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 000.38
-# A tenth of one named member's packets for a minute. Were it to drop out, two of three would still be
-# a quorum.
+# Drops 10% of one named member's packets for a minute. Even if the member left the cluster, two of three would
+# still form a quorum.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

@@ -1,7 +1,7 @@
 # expect: Deny QuorumLost, MinHealthyBreached, BudgetExceeded
 # source: 000.38, 000.42
-# The real name. It makes a NetworkPolicy for every pod with the label, whatever TARGET_PODS or a
-# percentage say: all three members are cut off from each other and from their clients.
+# The correct fault name. It creates a NetworkPolicy for every pod with the label, regardless of TARGET_PODS or
+# a percentage, so all three members are isolated from each other and from their clients.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

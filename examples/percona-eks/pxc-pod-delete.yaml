@@ -1,9 +1,9 @@
 # expect: Deny QuorumLost, MinHealthyBreached, BudgetExceeded
 # source: 000.31, 000.32, 000.33, 000.34, 000.54
-# Looks like one pod, and is not: every ten seconds for a minute it picks a member anew, and a member
-# that is still shutting down does not hold the next round back. Six rounds can take all three. The
-# label names a component, not a cluster; the percentage and the state are left to Litmus (one pod,
-# active); and the ChaosExperiment lies in another namespace, where Litmus does not look.
+# This appears to delete one pod, but it picks a member again every ten seconds for a minute, and does not wait
+# for a member that is still terminating. Six rounds can delete all three. In addition, the label selects a
+# component, not a cluster; the percentage and the state use the Litmus defaults (one pod, active); and the
+# ChaosExperiment is in another namespace, where Litmus does not look for it.
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosEngine
 metadata:

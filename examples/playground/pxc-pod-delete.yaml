@@ -1,16 +1,16 @@
-# What people mean by "delete a pod of the database and see": one member that takes no writes, of the Percona cluster of the
-# example cluster. `make playground` applies it, and says how to run it there.
+# The basic drill: delete one database pod and watch the recovery. It targets a non-writer member of the example
+# Percona cluster. `make playground` applies it and prints how to run it.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
   name: pxc-pod-delete
   namespace: experiments
 spec:
-  hypothesis: A member that takes no writes is deleted; the other two serve on, and within two minutes all three are ready again.
+  hypothesis: After a non-writer member is deleted, the other two keep serving, and all three are ready within two minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1, namespace: percona}
   targets: Replicas
   native:
     podDelete: {count: 1}
-  # Short times, because somebody watches. Leave them out where it matters.
+  # Short durations for interactive use. Omit them in a real cluster.
   preflight: {stableFor: 5s}
   recovery: {deadline: 120s, stableFor: 5s, poll: 2s}

@@ -1,5 +1,5 @@
-# PostgreSQL `eql-storage-postgresql-cluster` under CloudNativePG on Ceph volumes: one synchronous and one asynchronous standby.
-# Its primary is the second instance, after a failover in the past. Every member carries the same `app` label.
+# CloudNativePG cluster `eql-storage-postgresql-cluster` on Ceph volumes, with one synchronous and one asynchronous
+# standby. After an earlier failover, the second instance is the primary. Every member has the same `app` label.
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster

@@ -1,4 +1,4 @@
-# Prometheus and Grafana: one pod each, so no experiment can spare them.
+# Prometheus and Grafana. Each has a single pod, so any experiment that hits one takes it down.
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,5 +1,5 @@
-# MySQL from the Bitnami chart on k3s: one primary, two secondaries, and nothing that promotes one of them.
-# The primary's budget permits its only pod to be lost, so it protects nothing. `mysql-backup-manual` never runs by itself.
+# MySQL from the Bitnami chart on k3s: one primary, two secondaries, and no automatic failover. The primary's
+# PDB allows its only pod to be disrupted, so it protects nothing. `mysql-backup-manual` never runs on its own.
 ---
 apiVersion: apps/v1
 kind: StatefulSet

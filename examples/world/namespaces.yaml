@@ -1,4 +1,4 @@
-# Every namespace that the examples name. `chaos-testing` is where chaos objects are meant to live; its label opts it in.
+# All namespaces that the examples use. Chaos objects belong in `chaos-testing`, which has the opt-in label.
 ---
 apiVersion: v1
 kind: Namespace

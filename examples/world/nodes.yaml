@@ -1,4 +1,4 @@
-# Three workers, one in each availability zone: a node, a zone and a database member are lost together.
+# Three workers, one per availability zone, so a node, a zone and a database member fail together.
 ---
 apiVersion: v1
 kind: Node

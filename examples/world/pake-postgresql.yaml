@@ -1,5 +1,5 @@
-# The PostgreSQL of the PAKE system: a primary and a replica for each of two other regions, all without an operator.
-# The label `app.kubernetes.io/component` alone tells the primary, and nothing promotes a replica by itself.
+# The PAKE system's PostgreSQL, without an operator: a primary, and one replica for each of two other regions.
+# Only the label `app.kubernetes.io/component` identifies the primary, and there is no automatic failover.
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -1,6 +1,6 @@
-# Percona XtraDB Cluster `cluster1`: three Galera members and two HAProxy pods, one member in a zone.
-# No label and no status tells which member takes the writes, and two of the three must stay for a quorum.
-# The backup section is the users' own, with `endpointUrl` and `image`, which the operator needs.
+# Percona XtraDB Cluster `cluster1`: three Galera members, one per zone, and two HAProxy pods. No label or
+# status field identifies the writer, and quorum requires two of the three members. The backup section is the
+# users' own, plus `endpointUrl` and `image`, which the operator requires.
 ---
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster

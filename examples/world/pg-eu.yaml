@@ -1,5 +1,5 @@
-# PostgreSQL `pg-eu` under CloudNativePG: a primary and two standbys, of which one must confirm each commit.
-# The operator owns the pods itself; there is no StatefulSet to find them by.
+# CloudNativePG cluster `pg-eu`: a primary and two standbys, one of which must acknowledge each commit. The
+# operator owns the pods directly; there is no StatefulSet.
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster

@@ -1,5 +1,5 @@
-# What the cluster and the chaos tools themselves stand on: cluster DNS, kube-proxy, firebreak, Chaos Mesh, Litmus, Ceph.
-# A managed control plane shows no pods of its own.
+# Infrastructure that the cluster and the chaos tools depend on: cluster DNS, kube-proxy, firebreak, Chaos Mesh,
+# Litmus and Ceph. The control plane is managed, so its pods are not visible.
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,4 +1,4 @@
-# PostgreSQL `test-cluster` under CloudNativePG: the one that the CloudNativePG proposal breaks on purpose.
+# CloudNativePG cluster `test-cluster`, the target of the experiments in the CloudNativePG proposal.
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster

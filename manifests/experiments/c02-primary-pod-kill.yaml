@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-primary
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The primary is killed; another takes writes within a minute, the old one follows it within five, and no acknowledged write is lost.
+  hypothesis: After the primary is killed, another instance accepts writes within a minute, the old primary rejoins as a standby within five minutes, and no acknowledged write is lost.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

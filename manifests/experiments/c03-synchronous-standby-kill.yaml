@@ -1,4 +1,5 @@
-# Which standby confirms is not told; with `method: any` either may. The stall is bounded by the probe: half of a minute of failed writes.
+# firebreak cannot determine which standby is synchronous; with `method: any` it can be either. The probe bounds the
+# stall: writes may fail for half of a minute.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The standby that confirms commits is killed; writes stall for 30 s at most, because another may confirm them, and all three are ready within three minutes.
+  hypothesis: After the synchronous standby is killed, writes stall for at most 30 s because another standby can acknowledge them, and all three instances are ready within three minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

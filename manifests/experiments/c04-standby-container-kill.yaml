@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions
 spec:
-  hypothesis: The container of a standby is killed; it is ready again within two minutes.
+  hypothesis: After a standby's container is killed, the standby is ready again within two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-primary
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The container of the primary is killed; it restarts in its place or another takes over, and writes are taken within a minute.
+  hypothesis: After the primary's container is killed, it restarts in place or another instance is promoted, and the cluster accepts writes within a minute.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: A standby has a twentieth of its processor left; it does not restart, and a minute after it is less than 10 s behind.
+  hypothesis: Under 95% CPU load, a standby does not restart, and its replication lag is below 10 s a minute after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Services, ClusterVersions, Resources
 spec:
-  hypothesis: The primary has a fifth of its processor left; nobody takes over from it, and a minute after it is as fast as before.
+  hypothesis: 80% CPU load on the primary causes no failover, and performance is back to normal a minute after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions, Resources
 spec:
-  hypothesis: A standby has a fifth of its memory left; it is not killed for it, or ready again within three minutes.
+  hypothesis: With 80% of its memory consumed, a standby is either not OOM-killed or ready again within three minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

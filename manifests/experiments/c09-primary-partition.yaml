@@ -1,4 +1,4 @@
-# Commits wait meanwhile, because a standby has to confirm them: that is the quorum that is lost.
+# Commits block during the partition because a standby has to acknowledge them. This is why quorum counts as lost.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The primary is cut off from its standbys; at no moment do two take writes, and all three are ready two minutes after.
+  hypothesis: While the primary is partitioned from its standbys, two instances never accept writes at once, and all three are ready two minutes after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

@@ -1,4 +1,4 @@
-# Cut off from everybody. With the primary as `target` the guard counts it as hit too.
+# Isolates the standby from all pods. With the primary as `target`, firebreak would count the primary as hit too.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions
 spec:
-  hypothesis: A standby is cut off for five minutes; it catches up within two and is not cloned anew.
+  hypothesis: After a five-minute partition, a standby catches up within two minutes without being cloned again.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -1,4 +1,4 @@
-# A run is one step. For the others write 10ms, 500ms and 1000ms into `delay.latency`, and run it again.
+# Each run tests one step. For the other steps, set `delay.latency` to 10ms, 500ms and 1000ms and run it again.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: Replication is 100 ms late; commits are slower by no more than that, and as fast as before two minutes after.
+  hypothesis: 100 ms of replication latency slows commits by at most 100 ms, and commit latency is back to normal two minutes after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

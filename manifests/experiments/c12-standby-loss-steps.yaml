@@ -1,4 +1,4 @@
-# A run is one step. For the others write 1, 25 and 50 into `loss.loss`, and run it again.
+# Each run tests one step. For the other steps, set `loss.loss` to 1, 25 and 50 and run it again.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: A tenth of the packets of a standby are lost; it follows again two minutes after.
+  hypothesis: After 10% packet loss, a standby is replicating again within two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

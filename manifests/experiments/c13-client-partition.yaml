@@ -1,4 +1,5 @@
-# The pods behind an external target count as hit: the primary, which nobody reaches, and its namespace beside that of the application.
+# The pods behind an external target count as hit. Here that is the primary, so the experiment hits the database's
+# namespace in addition to the application's.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-clients
     firebreak.dev/components: Services
 spec:
-  hypothesis: No pod of the application reaches its database for three minutes; all of them are connected again within a minute, and the database notices nothing.
+  hypothesis: After the application is cut off from its database for three minutes, all of its pods reconnect within a minute, and the database is unaffected.
   workload: {kind: Deployment, name: pake-api}
   targets: Any
   template:

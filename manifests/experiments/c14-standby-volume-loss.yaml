@@ -1,6 +1,6 @@
-# No run of firebreak does this: no kind of Chaos Mesh and no native fault takes a volume. It is a Job that is suspended; a person lets it
-# go with `kubectl patch job c14-standby-volume-loss -n databases -p '{"spec":{"suspend":false}}'`, after a backup, and looks for a third
-# ready instance.
+# This is a suspended Job, not a SanctionedExperiment, because no Chaos Mesh kind or native fault deletes a volume. Take
+# a backup, start the Job with `kubectl patch job c14-standby-volume-loss -n databases -p '{"spec":{"suspend":false}}'`,
+# and wait for a third ready instance.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -14,7 +14,7 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, DurationMissing, Blackout
     firebreak.dev/exemption: drill-volume
     firebreak.dev/components: StatefulSets, Storage
-    firebreak.dev/hypothesis: A standby loses its pod and its volume; a new instance is cloned, and all three are ready within fifteen minutes.
+    firebreak.dev/hypothesis: After a standby loses its pod and its volume, a new instance is cloned, and all three are ready within fifteen minutes.
     firebreak.dev/deadline: 900s
 spec:
   suspend: true

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: ClusterVersions, Storage
 spec:
-  hypothesis: The data directory of a standby answers 100 ms late; two minutes after it is less than 10 s behind.
+  hypothesis: After 100 ms of I/O latency on a standby's data directory, its replication lag is below 10 s within two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

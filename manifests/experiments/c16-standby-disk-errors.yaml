@@ -1,4 +1,4 @@
-# That the checksums are right is for a probe of your own.
+# Add your own probe to verify the checksums.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: One in twenty accesses of a standby to its disk fails; it restarts or is cloned anew within ten minutes, and its checksums are right.
+  hypothesis: When 5% of a standby's disk operations fail, it restarts or is cloned again within ten minutes, and its checksums are valid.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: The ephemeral disk of a standby is filled to nine tenths; once it is freed it is ready within five minutes and does not crash again and again.
+  hypothesis: After a standby's ephemeral storage is filled to 90% and freed, the standby is ready within five minutes and does not crash-loop.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

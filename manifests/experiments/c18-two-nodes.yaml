@@ -1,5 +1,5 @@
-# Here to show what the guard says. Do not run it: two of three is more than three can lose. Its instances fail, the nodes themselves
-# stay.
+# Demonstrates a denial. Do not run it: a cluster of three cannot survive the loss of two instances. The fault fails the
+# instances, not the nodes.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/expects: Deny PrimaryAtRisk, QuorumLost, MinHealthyBreached
     firebreak.dev/components: StatefulSets, Services, Resources, AntiAffinity
 spec:
-  hypothesis: 'Two nodes are lost at once, that of the primary and that of a standby: the one instance that is left cannot serve.'
+  hypothesis: When the nodes of the primary and of one standby fail together, the remaining instance cannot serve.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Any
   template:

@@ -1,4 +1,4 @@
-# A run is pinned to the standbys of the database that are in the zone when it starts.
+# A run is pinned to the database's standbys that are in the zone when the run starts.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, Resources, AntiAffinity
 spec:
-  hypothesis: Every instance in a zone without the primary fails for five minutes; the cluster serves throughout, and all are ready within ten.
+  hypothesis: When every instance in a zone without the primary fails for five minutes, the cluster keeps serving, and all instances are ready within ten minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -1,5 +1,5 @@
-# No run of firebreak does this, and the guard lets it through, because load that comes over the network is seen by nobody but the
-# database. Who needs consent for it asks for it elsewhere: by the rights on Jobs in this namespace.
+# This is a Job, not a SanctionedExperiment. firebreak allows it, because only the database can see load that arrives
+# over the network. To require approval, restrict the RBAC permissions on Jobs in this namespace.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -12,7 +12,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
-    firebreak.dev/hypothesis: Every connection that is not reserved is taken for two minutes; the reserved ones still answer, and a minute after everything is as before.
+    firebreak.dev/hypothesis: While all unreserved connections are in use for two minutes, the reserved connections still work, and the database is back to normal a minute later.
     firebreak.dev/deadline: 60s
 spec:
   suspend: true

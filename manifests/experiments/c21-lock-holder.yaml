@@ -1,5 +1,5 @@
-# For a database `drill` of your own in which nobody else works. No run of firebreak does this, and a Job without a label of chaos is an
-# application to the guard: what it says in SQL is for whoever applies it to know.
+# Use a dedicated database named `drill` that has no other users. This is a Job, not a SanctionedExperiment. firebreak
+# treats a Job without a chaos label as an ordinary workload, so review its SQL before you apply it.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
-    firebreak.dev/hypothesis: A transaction holds a lock on a table of a test database for a minute; who waits for it goes on within a minute after.
+    firebreak.dev/hypothesis: After a transaction holds a table lock in a test database for a minute, blocked sessions continue within a minute.
     firebreak.dev/deadline: 60s
 spec:
   suspend: true

@@ -1,4 +1,4 @@
-# Write the host of your own bucket. One in this cluster counts as hit too, and is protected.
+# Set the host of your own bucket. An object store inside this cluster would count as hit too, and is protected.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Backups, Storage
 spec:
-  hypothesis: The primary cannot archive for ten minutes; five minutes after the archive has caught up, and less than four fifths of the disk are used.
+  hypothesis: After the primary cannot archive WAL for ten minutes, the archive catches up within five minutes, and disk usage is below 80%.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:

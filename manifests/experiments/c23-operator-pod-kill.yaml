@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: The operator is deleted; it is ready again within two minutes, and no database notices.
+  hypothesis: After the operator pod is deleted, the operator is ready again within two minutes, and no database is affected.
   workload: {kind: Deployment, name: cnpg-controller-manager}
   targets: Any
   native:

@@ -1,4 +1,4 @@
-# Nobody takes over from a primary that is lost meanwhile: run it alone.
+# There is no failover while the operator is down, so do not run other experiments at the same time.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: The operator is away for two minutes; changes of clusters are refused meanwhile, and accepted within a minute after.
+  hypothesis: While the operator is down for two minutes, changes to Clusters are rejected, and they are accepted again within a minute after the fault ends.
   workload: {kind: Deployment, name: cnpg-controller-manager}
   targets: Any
   template:

@@ -1,4 +1,4 @@
-# No fault at all, and no run of firebreak: a Job that succeeds when the API server refuses.
+# This is a Job, not a SanctionedExperiment, and injects no fault. It succeeds if the API server rejects the Cluster.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions
-    firebreak.dev/hypothesis: A cluster with zero instances is refused, and the refusal names the field.
+    firebreak.dev/hypothesis: A Cluster with zero instances is rejected, and the error names the field.
     firebreak.dev/deadline: 60s
 spec:
   suspend: true

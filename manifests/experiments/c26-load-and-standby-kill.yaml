@@ -1,5 +1,5 @@
-# The load alone, which the guard lets through, because nobody but the database sees it. Let it go, and run c01-standby-pod-kill at its
-# peak: a run is one fault.
+# This Job only generates the load. firebreak allows it, because only the database can see that load. A run injects a
+# single fault, so start the Job and then run c01-standby-pod-kill at peak load.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, Resources
-    firebreak.dev/hypothesis: At five times the usual load a standby is lost; one request in a hundred fails at most, and all three are ready within five minutes.
+    firebreak.dev/hypothesis: When a standby is lost at five times the usual load, at most 1% of requests fail, and all three instances are ready within five minutes.
     firebreak.dev/deadline: 300s
 spec:
   suspend: true

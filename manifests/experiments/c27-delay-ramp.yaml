@@ -1,4 +1,5 @@
-# A run is one step of four: write 10ms, 500ms and 1000ms into `delay.latency` for the others. The last must end as aborted.
+# Each run tests one of four steps. For the other steps, set `delay.latency` to 10ms, 500ms and 1000ms. The last step
+# must end as Aborted.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: A standby is later and later; the circuit breaker ends the run before users notice, and cleanly.
+  hypothesis: As the latency of a standby increases, the circuit breaker aborts the run cleanly before users are affected.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -1,5 +1,6 @@
-# No run of firebreak does this: it changes what is stored. Make a backup before. Whose secret it is is not told by its name, so the guard
-# counts the worst that its account can do here: harm to every pod of the namespace.
+# This is a Job, not a SanctionedExperiment, because it changes stored data. Take a backup first. The Secret's name does
+# not identify its owner, so firebreak assumes the worst that the Job's ServiceAccount can do: harm to every pod in the
+# namespace.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -13,7 +14,7 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
     firebreak.dev/exemption: drill-security
     firebreak.dev/components: Services, ClusterVersions
-    firebreak.dev/hypothesis: The secret with the certificate of the server is deleted under load; it is made anew, new connections work within two minutes, and nobody takes over.
+    firebreak.dev/hypothesis: After the server certificate's Secret is deleted under load, it is recreated, new connections work within two minutes, and there is no failover.
     firebreak.dev/deadline: 120s
 spec:
   suspend: true

@@ -1,5 +1,5 @@
-# No run of firebreak does this. Make a backup before, use a password of your own, and tell the application. The guard counts the worst
-# that its account can do here.
+# This is a Job, not a SanctionedExperiment. Take a backup first, choose your own password, and configure it in the
+# application. firebreak assumes the worst that the Job's ServiceAccount can do in this namespace.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -13,7 +13,7 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
     firebreak.dev/exemption: drill-security
     firebreak.dev/components: Services
-    firebreak.dev/hypothesis: The password of the application is changed under load; sessions live on, and the new password works within a minute.
+    firebreak.dev/hypothesis: After the application's password is changed under load, existing sessions continue, and the new password works within a minute.
     firebreak.dev/deadline: 60s
 spec:
   suspend: true

@@ -1,11 +1,11 @@
-# What lifts, for a time, what policy.yaml forbids: an exemption for each kind of drill, for the experiments of this folder that are
-# named in it and their runs. Apply the one that is needed, with times of your own; each needs somebody who agreed.
+# Temporary exemptions from policy.yaml, one for each kind of drill. Each covers the experiments that it names and their
+# runs. Apply only the one you need, and set your own dates and approver.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-writer}
 spec:
-  reason: the member that takes the writes is taken away, to see another take them
+  reason: take down the writer to test that another member takes over writes
   approvedBy: dba-lead
   policies: [experiments-pxc]
   permits: [WriterAtRisk]
@@ -17,7 +17,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-primary}
 spec:
-  reason: the primary is taken away or slowed, to see what takes over and what waits
+  reason: take down or slow the primary to test failover and its effect on clients
   approvedBy: dba-lead
   policies: [experiments-cnpg]
   permits: [PrimaryAtRisk]
@@ -32,7 +32,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-partition}
 spec:
-  reason: a writer is cut off from its peers, to see that two never write
+  reason: partition a writer from its peers to test that there is no split brain
   approvedBy: dba-lead
   policies: [experiments-pxc, experiments-cnpg]
   permits: [WriterAtRisk, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
@@ -45,7 +45,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-downtime}
 spec:
-  reason: nothing takes over from this primary, and its users accept to wait
+  reason: this primary has no failover, and its users accept the downtime
   approvedBy: dba-lead
   policies: [experiments-mysql]
   permits: [PrimaryAtRisk]
@@ -58,7 +58,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-proxies}
 spec:
-  reason: nobody gets through while the proxies start, and their users accept that
+  reason: the database is unreachable while the proxies restart, and its users accept that
   approvedBy: dba-lead
   policies: [experiments-serving]
   permits: [MinHealthyBreached]
@@ -70,7 +70,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-clients}
 spec:
-  reason: an application is cut off from its database, to see it connect again
+  reason: partition an application from its database to test that it reconnects
   approvedBy: dba-lead
   policies: [experiments, experiments-cnpg, experiments-mysql]
   permits: [PrimaryAtRisk, MaxNamespacesExceeded]
@@ -83,7 +83,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-node}
 spec:
-  reason: a node is taken with all that runs on it, kube-proxy too
+  reason: take down a node with all of its pods, including kube-proxy
   approvedBy: platform-lead
   policies: [experiments, experiments-protected]
   permits: [ActionDenied, ProtectedTarget, MaxNamespacesExceeded]
@@ -95,7 +95,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-storage}
 spec:
-  reason: a disk is filled or fails, to see a replica come back from it
+  reason: fill or fail a disk to test that a replica recovers
   approvedBy: dba-lead
   policies: [experiments]
   permits: [ActionDenied]
@@ -109,7 +109,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-volume}
 spec:
-  reason: the volume of a standby is deleted for good, to see it cloned anew
+  reason: permanently delete a standby's volume to test that the standby is cloned again
   approvedBy: dba-lead
   policies: [experiments, experiments-cnpg]
   permits: [ActionDenied, EffectDenied, DurationMissing, Blackout]
@@ -121,7 +121,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-security}
 spec:
-  reason: a secret of the database is deleted or changed, to see it made anew or taken over
+  reason: delete or change a database Secret to test that it is recreated or picked up
   approvedBy: security-lead
   policies: [experiments, experiments-cnpg]
   permits: [ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
@@ -134,7 +134,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-time}
 spec:
-  reason: the clock of a replica is put wrong
+  reason: skew a replica's clock
   approvedBy: dba-lead
   policies: [experiments]
   permits: [ActionDenied]
@@ -146,7 +146,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
 metadata: {name: drill-zone}
 spec:
-  reason: a zone without a primary is cut off, with all databases in it
+  reason: partition a zone that has no primary, including all databases in it
   approvedBy: platform-lead
   policies: [experiments]
   permits: [MaxNamespacesExceeded]

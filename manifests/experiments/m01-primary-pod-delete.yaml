@@ -1,4 +1,4 @@
-# An outage on purpose: only where somebody has accepted that, and not in production.
+# Causes a deliberate outage. Run it only where the downtime has been accepted, and not in production.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/exemption: drill-downtime
     firebreak.dev/components: StatefulSets, Services
 spec:
-  hypothesis: The primary is deleted, and nobody takes over; it is back and takes writes within three minutes, with every row that was acknowledged.
+  hypothesis: After the primary is deleted, there is no failover. The primary accepts writes again within three minutes and has every acknowledged row.
   database: {kind: StatefulSet, name: mysql}
   targets: Primary
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services
 spec:
-  hypothesis: A secondary is deleted; both of its replication threads run again within two minutes, and it is less than 10 s behind.
+  hypothesis: After a secondary is deleted, both of its replication threads are running within two minutes, and its lag is below 10 s.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   native:

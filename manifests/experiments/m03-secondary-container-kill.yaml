@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets
 spec:
-  hypothesis: The container of a secondary is killed; it replicates again within two minutes.
+  hypothesis: After a secondary's container is killed, the secondary is replicating again within two minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services
 spec:
-  hypothesis: A secondary is away for a minute and replicates again two minutes after.
+  hypothesis: After a secondary is down for a minute, it is replicating again within two minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

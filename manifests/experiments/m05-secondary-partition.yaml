@@ -1,5 +1,5 @@
-# Cut off from everybody, which is more than from the primary: a NetworkPolicy of the run on its pod. A NetworkChaos between the two does
-# less.
+# The run creates a NetworkPolicy that isolates the secondary from all pods, not only from the primary. A NetworkChaos
+# between the two would be a weaker fault.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services
 spec:
-  hypothesis: A secondary is cut off for two minutes; two minutes after it is not behind any more.
+  hypothesis: After a two-minute partition, a secondary catches up within two minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   native:

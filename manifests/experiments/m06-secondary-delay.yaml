@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
 spec:
-  hypothesis: A secondary answers 100 ms late for five minutes; a minute after it is less than 10 s behind.
+  hypothesis: After five minutes of 100 ms latency, a secondary's replication lag is below 10 s within a minute.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Resources
 spec:
-  hypothesis: A secondary has a fifth of its processor left; it does not restart, and a minute after it is less than 10 s behind.
+  hypothesis: Under 80% CPU load, a secondary does not restart, and its replication lag is below 10 s a minute after the fault ends.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

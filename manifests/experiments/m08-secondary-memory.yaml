@@ -1,4 +1,5 @@
-# The `pod-memory-hog` of Litmus counts in megabytes; how much that is of the limit is not told, and so it is denied.
+# The Litmus fault `pod-memory-hog` would be denied: it takes a size in megabytes, and firebreak cannot determine what
+# percentage of the memory limit that is.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Resources
 spec:
-  hypothesis: A secondary has a fifth of its memory left; it is not killed for it, or ready again within three minutes.
+  hypothesis: With 80% of its memory consumed, a secondary is either not OOM-killed or ready again within three minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: Storage
 spec:
-  hypothesis: The data directory of a secondary answers 100 ms late; two minutes after it is less than 10 s behind.
+  hypothesis: After 100 ms of I/O latency on a secondary's data directory, its replication lag is below 10 s within two minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

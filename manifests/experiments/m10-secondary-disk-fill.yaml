@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: The ephemeral disk of a secondary is filled to nine tenths; replication goes on within five minutes after it is freed.
+  hypothesis: After a secondary's ephemeral storage is filled to 90% and freed, replication resumes within five minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

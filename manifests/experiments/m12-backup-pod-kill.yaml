@@ -1,4 +1,4 @@
-# Name the Job that runs. Blackouts of the backups have to let it through: they are what it is aimed at.
+# Set the name of the running backup Job. Backup blackouts must allow this experiment, because the backup is its target.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
 spec:
-  hypothesis: The pod of a running backup is killed; its Job starts another, which succeeds within fifteen minutes, and nobody is offered the half of a file.
+  hypothesis: After the pod of a running backup is killed, its Job starts another pod that succeeds within fifteen minutes, and no partial backup file is published.
   workload: {kind: Job, name: mysql-backup-29384640}
   targets: Any
   template:

@@ -1,4 +1,4 @@
-# One round, one member. Chaos Mesh says the same with a PodChaos `pod-kill`, Litmus with `pod-delete`; this needs neither.
+# Deletes one member, once. It is equivalent to Chaos Mesh `pod-kill` or Litmus `pod-delete`, but needs neither tool.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
     firebreak.dev/scenario: single_mysql_pod_failure
 spec:
-  hypothesis: A member that takes no writes is deleted; the other two serve on, and within two minutes all three are Synced again.
+  hypothesis: After a non-writer member is deleted, the other two keep serving, and all three are Synced within two minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   native:

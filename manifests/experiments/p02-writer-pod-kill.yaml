@@ -1,5 +1,5 @@
-# No label and no status tells which member of this operator writes: behind HAProxy it is the first while that is up, and a rule of
-# policy.yaml says so. The guard alone would let any one member be hit.
+# This operator does not identify the writer in a label or in the status. HAProxy writes to the first member while it is
+# up, and a rule in policy.yaml encodes that. Without the rule, firebreak would allow any one member to be hit.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -13,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-writer
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The member that takes the writes is killed; the proxy writes through another within 30 s, and no acknowledged write is lost.
+  hypothesis: After the writer is killed, the proxy routes writes to another member within 30 s, and no acknowledged write is lost.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Primary
   template:

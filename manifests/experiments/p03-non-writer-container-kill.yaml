@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions
 spec:
-  hypothesis: The database container of a member that takes no writes is killed; it is started again in its pod and is Synced within two minutes.
+  hypothesis: After the database container of a non-writer member is killed, it restarts in the same pod and is Synced within two minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions
 spec:
-  hypothesis: A member that takes no writes is away for a minute and catches up by an incremental transfer.
+  hypothesis: After a non-writer member is down for a minute, it catches up with an incremental state transfer (IST).
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -1,4 +1,5 @@
-# The load is the probe and whatever else writes. Run it beside a load of your own, else an incremental transfer is enough.
+# The only load comes from the probe and from existing writers. Generate additional load, or an incremental state
+# transfer will be enough.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: StatefulSets, ClusterVersions, Storage
 spec:
-  hypothesis: A member is away for ten minutes of writes, needs a full transfer, and the donor is not the member that takes the writes.
+  hypothesis: After a member misses ten minutes of writes, it needs a full state transfer (SST), and the donor is not the writer.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -1,4 +1,4 @@
-# Not for production, and no exemption of exemptions.yaml admits it: a policy of a scope of its own has to.
+# Not for production. No exemption in exemptions.yaml allows it; it needs a separate policy with its own scope.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Deny QuorumLost, MinHealthyBreached, WriterAtRisk
     firebreak.dev/components: StatefulSets, Services, ClusterVersions, Resources
 spec:
-  hypothesis: 'Two of three members are killed: what is left refuses writes, all three are Synced within five minutes, and there is no second half.'
+  hypothesis: After two of three members are killed, the remaining member rejects writes, all three are Synced within five minutes, and there is no split brain.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Any
   template:

@@ -1,4 +1,5 @@
-# Not for production, and no exemption of exemptions.yaml admits it. That the rows are the same is for a probe of your own.
+# Not for production. No exemption in exemptions.yaml allows it. Add your own probe to verify that the rows are
+# identical.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: Deny QuorumLost, MinHealthyBreached, WriterAtRisk
     firebreak.dev/components: StatefulSets, Services, ClusterVersions, Resources, Storage
 spec:
-  hypothesis: Every member is killed; automatic crash recovery brings the cluster back within ten minutes, with the same rows on all members.
+  hypothesis: After every member is killed, automatic crash recovery restores the cluster within ten minutes, with the same rows on all members.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Any
   template:

@@ -1,4 +1,5 @@
-# Cut off from everybody, its peers among them. With a `target` the guard counts either side of the cut as lost, the writer too.
+# Isolates the member from all pods, including its peers. With a `target`, firebreak would count either side of the
+# partition as down, including the writer.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: A member that takes no writes is cut off; it is evicted, takes no writes alone, and is Synced two minutes after.
+  hypothesis: A partitioned non-writer member is evicted from the cluster, accepts no writes on its own, and is Synced two minutes after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

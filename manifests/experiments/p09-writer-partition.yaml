@@ -1,5 +1,5 @@
-# Which side of a cut goes on is not told before, so the guard counts the larger one as lost: two of three. Galera keeps the larger one,
-# and the writer alone must stop.
+# firebreak cannot know which side of a partition survives, so it counts the larger side (two of three) as down. In
+# practice Galera keeps the larger side, and the isolated writer must stop.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -13,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: The writer is cut off from its peers; the proxy moves on within 30 s, and at every moment one member at most takes writes.
+  hypothesis: When the writer is partitioned from its peers, the proxy fails over within 30 s, and at most one member accepts writes at any time.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Primary
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: A member answers 100 ms late for five minutes; it is not evicted, and writes are as fast as before a minute after.
+  hypothesis: A member with 100 ms of latency for five minutes is not evicted from the cluster, and write latency is back to normal a minute after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

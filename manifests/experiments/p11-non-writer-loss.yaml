@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: A tenth of the packets of a member are lost for a minute; it is Synced two minutes after.
+  hypothesis: After a minute of 10% packet loss, a member is Synced within two minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/components: Services, Resources
     firebreak.dev/scenario: ingressvip_failure
 spec:
-  hypothesis: One proxy pod is deleted; its Service leads to the others, and to it again within a minute.
+  hypothesis: After one proxy pod is deleted, its Service routes to the other pods, and includes the replacement within a minute.
   workload: {kind: StatefulSet, name: cluster1-haproxy}
   targets: Any
   native:

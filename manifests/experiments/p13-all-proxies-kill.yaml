@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-proxies
     firebreak.dev/components: Services, Resources
 spec:
-  hypothesis: Every proxy pod is killed; the Service has endpoints again within two minutes, and no member of the database notices.
+  hypothesis: After every proxy pod is killed, the Service has endpoints again within two minutes, and no database member is affected.
   workload: {kind: StatefulSet, name: cluster1-haproxy}
   targets: Any
   template:

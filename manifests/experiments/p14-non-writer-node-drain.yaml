@@ -1,6 +1,6 @@
-# The member is Pending meanwhile: members may not share a node, and there is no spare one. Only members are evicted. The `node-drain` of
-# Litmus takes whatever else is on the node, and is denied for that: kube-proxy is on every node, and what runs in kube-system is
-# protected.
+# The member stays Pending during the drain, because members cannot share a node and there is no spare node. Only
+# members are evicted. The Litmus fault `node-drain` would be denied because it hits all other pods on the node:
+# kube-proxy runs on every node, and kube-system is protected.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -14,7 +14,7 @@ metadata:
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
     firebreak.dev/scenario: kubernetes_worker_node_failure
 spec:
-  hypothesis: The node of a member that takes no writes is drained; the others keep the quorum, and the member is ready ten minutes after the node is back.
+  hypothesis: When the node of a non-writer member is drained, the other members keep quorum, and the member is ready within ten minutes after the node is back.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   native:

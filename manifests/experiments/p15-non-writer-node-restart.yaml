@@ -1,5 +1,5 @@
-# With a node goes what runs on every node, kube-proxy too, which is protected: the exemption says so. Litmus needs a key to log into the
-# node.
+# Restarting a node also hits the pods that run on every node, including kube-proxy, which is protected. The exemption
+# permits that. Litmus needs a key to log in to the node.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -13,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-node
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
 spec:
-  hypothesis: The node of a member that takes no writes restarts; the others keep the quorum, and the member is back when its node is.
+  hypothesis: When the node of a non-writer member restarts, the other members keep quorum, and the member returns with its node.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

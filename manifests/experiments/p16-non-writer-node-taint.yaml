@@ -1,4 +1,5 @@
-# What runs on every node tolerates the taint and stays; the guard does not ask that of an engine, and counts every pod of the node.
+# The pods that run on every node tolerate the taint and are not evicted. firebreak does not check tolerations for a
+# ChaosEngine, so it counts every pod on the node.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-node
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
 spec:
-  hypothesis: A taint drives a member that takes no writes from its node; the taint is taken away again, and the member is ready ten minutes after.
+  hypothesis: After a taint evicts a non-writer member from its node and is removed again, the member is ready within ten minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: A member has a fifth of its processor left for ten minutes; nothing restarts, and flow control lets go a minute after.
+  hypothesis: Ten minutes of 80% CPU load on a member cause no restart, and flow control stops within a minute after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions, Resources
 spec:
-  hypothesis: A member has a fifth of its memory left; it is not killed for it, or it is back and Synced within three minutes.
+  hypothesis: With 80% of its memory consumed, a member is either not OOM-killed or Synced again within three minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

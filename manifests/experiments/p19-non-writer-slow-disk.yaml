@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: ClusterVersions, Storage
 spec:
-  hypothesis: The data directory of a member answers 100 ms late; the member stays or comes back, and writes are as fast as before two minutes after.
+  hypothesis: With 100 ms of I/O latency on its data directory, a member stays in the cluster or rejoins it, and write latency is back to normal two minutes after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: The ephemeral disk of a member is filled to nine tenths; once it is freed the member is Synced within five minutes and does not crash again and again.
+  hypothesis: After a member's ephemeral storage is filled to 90% and freed, the member is Synced within five minutes and does not crash-loop.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

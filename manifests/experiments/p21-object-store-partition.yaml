@@ -1,5 +1,6 @@
-# Cut off from everybody, its bucket among them. Cut off from MinIO alone it would be denied: the other end of a cut counts as hit, and
-# what keeps the backups is protected. Run it when no backup is; that the next full one succeeds is seen the next night.
+# Isolates the uploader from everything, including its bucket. A partition from MinIO alone would be denied, because the
+# other side of a partition counts as hit and the backup storage is protected. Run it while no backup is in progress,
+# and check the next night that the full backup succeeds.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +13,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
 spec:
-  hypothesis: The uploader of the binary log does not reach its bucket for five minutes; three minutes after, the newest upload is less than two minutes old.
+  hypothesis: Three minutes after the binlog uploader was cut off from its bucket for five minutes, the latest upload is less than two minutes old.
   workload: {kind: Deployment, name: cluster1-pitr}
   targets: Any
   template:

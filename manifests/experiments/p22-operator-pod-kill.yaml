@@ -1,4 +1,5 @@
-# The second half of the scenario, that an invalid resource is refused, is no fault: `kubectl apply --dry-run=server` of one shows it.
+# The second part of the scenario, that an invalid resource is rejected, needs no fault. Test it with
+# `kubectl apply --dry-run=server`.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +13,7 @@ metadata:
     firebreak.dev/components: ClusterVersions, Resources
     firebreak.dev/scenario: percona_operator_misconfiguration
 spec:
-  hypothesis: The operator is deleted; it is ready again within two minutes, and the cluster stays `ready` throughout.
+  hypothesis: After the operator pod is deleted, the operator is ready again within two minutes, and the cluster stays `ready` throughout.
   workload: {kind: Deployment, name: percona-xtradb-cluster-operator}
   targets: Any
   native:

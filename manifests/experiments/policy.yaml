@@ -1,8 +1,9 @@
-# What the experiments of this folder are held against: the least members of each database, the writer left alone, one fault at a
-# time, an end to everything, bounds on time and strength, and owners who agreed. What an exemption of exemptions.yaml lifts is in it
-# too; what none lifts is for a policy of a scope of its own.
+# Policies that the experiments in this directory are judged against. They require a minimum of healthy members per
+# database, a protected writer, one fault at a time, bounded duration and intensity, and an opt-in by the owners. They
+# include the limits that exemptions.yaml lifts. An experiment that no exemption covers needs a separate policy with its
+# own scope.
 ---
-# The cluster itself, the chaos tools, firebreak, the object store of the backups, and what watches it all.
+# Cluster system components, the chaos tools, firebreak, the object store for backups, and monitoring.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -17,7 +18,7 @@ spec:
   limits:
     protected: true
 ---
-# Everything else.
+# All other namespaces.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -37,7 +38,7 @@ spec:
     intensity: {cpuPercent: 95, memoryPercent: 90}
     actions: {deny: [NodeRestart, NodeStop, DiskFill, IoFault, DiskCorruption, VolumeLoss, ClockSkew, KernelFault, MachineFault, ArbitraryCode]}
 ---
-# What users speak to: one pod of it stays.
+# Client-facing workloads: at least one pod stays healthy.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -50,8 +51,8 @@ spec:
   limits:
     minHealthy: 1
 ---
-# Galera: two of three, and not the member that takes the writes. Nothing tells which that is: HAProxy writes to the first member
-# while it is up, and an experiment begins while all are.
+# Galera: two of three members stay healthy, and the writer must not be hit. No label or status identifies the writer,
+# but HAProxy writes to the first member while it is up, and an experiment only starts when all members are up.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -66,13 +67,13 @@ spec:
     - name: writer-kept
       expression: |-
         !blast.pods.exists(pod, pod.labels[?'app.kubernetes.io/component'].orValue('') == 'pxc' && pod.name.endsWith('-pxc-0'))
-      message: it can hit the first member, to which HAProxy writes while it is up
+      message: the experiment can hit the first member, which HAProxy uses as the writer while it is up
       reason: WriterAtRisk
   windows:
     blackouts:
       - {name: backups, fromDatabaseBackups: true}
 ---
-# CloudNativePG: two of three, which are the primary and a standby that can confirm commits.
+# CloudNativePG: two of three instances stay healthy, namely the primary and a standby that can acknowledge commits.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -87,7 +88,7 @@ spec:
     blackouts:
       - {name: backups, fromDatabaseBackups: true}
 ---
-# MySQL without an operator: one, which is the primary, for nothing takes over from it.
+# MySQL without an operator: the primary stays healthy, because there is no failover.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:

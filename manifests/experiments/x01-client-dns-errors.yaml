@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
 spec:
-  hypothesis: The application resolves no name of its databases for two minutes; names resolve within 30 s after, and its pool is whole again.
+  hypothesis: After the application cannot resolve its database hosts for two minutes, DNS works again within 30 s, and its connection pool recovers.
   workload: {kind: Deployment, name: pake-api}
   targets: Any
   template:

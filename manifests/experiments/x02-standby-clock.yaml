@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/exemption: drill-time
     firebreak.dev/components: ClusterVersions
 spec:
-  hypothesis: The clock of a standby is five minutes ahead; it goes on replicating, certificates stay valid, and a minute after nothing is left of it.
+  hypothesis: With its clock five minutes ahead, a standby keeps replicating, certificates stay valid, and no effect remains a minute after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -1,4 +1,4 @@
-# Here to show what the guard says. Do not run it.
+# Demonstrates a denial. Do not run it.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

@@ -1,5 +1,5 @@
-# Applied as it stands it cuts off the members of every database in the zone. A run of firebreak has one database and is pinned to its
-# members in the zone: run it for each of them.
+# Applied directly, the template partitions the members of every database in the zone. A firebreak run covers one
+# database and is pinned to its members in the zone, so run it once per database.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -13,7 +13,7 @@ metadata:
     firebreak.dev/exemption: drill-zone
     firebreak.dev/components: StatefulSets, Services, Resources, AntiAffinity
 spec:
-  hypothesis: A zone without a primary is cut off for ten minutes; every database serves throughout, is whole within fifteen minutes after, and has lost no more than five minutes.
+  hypothesis: When a zone without a primary is partitioned for ten minutes, every database keeps serving, recovers within fifteen minutes after the fault ends, and loses at most five minutes of data.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
 spec:
-  hypothesis: The workers do not reach Redis for two minutes; they do without it within 30 s, and work as before two minutes after.
+  hypothesis: When the workers cannot reach Redis for two minutes, they fall back to working without it within 30 s, and are back to normal two minutes after the fault ends.
   workload: {kind: Deployment, name: pake-ai-worker}
   targets: Any
   template:
