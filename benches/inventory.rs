@@ -1,9 +1,9 @@
-//! Inventories of growing clusters: made, and made again after one event.
+//! Benchmarks building the inventory at several cluster sizes, and rebuilding it after one event.
 
 #![allow(
     clippy::unwrap_used,
     missing_docs,
-    reason = "a benchmark stops at the first surprise"
+    reason = "benchmarks panic on unexpected errors"
 )]
 
 mod cluster;
@@ -26,12 +26,15 @@ fn benchmark(criterion: &mut Criterion) {
         let mut objects = cluster::objects(pods);
         let pod = objects.find(|it| it["kind"] == "Pod").unwrap();
         let event = Object::new(pod).unwrap();
-        group.bench_function(BenchmarkId::new("one event, and built", pods), |bencher| {
-            bencher.iter(|| {
-                cluster.put(event.clone());
-                cluster.inventory()
-            });
-        });
+        group.bench_function(
+            BenchmarkId::new("rebuilt after one event", pods),
+            |bencher| {
+                bencher.iter(|| {
+                    cluster.put(event.clone());
+                    cluster.inventory()
+                });
+            },
+        );
         let inventory = cluster.inventory();
         group.bench_function(BenchmarkId::new("reserved", pods), |bencher| {
             bencher.iter(|| inventory.with_reserved(Vec::new(), Vec::new()));

@@ -1,11 +1,12 @@
-//! The hot path: one verdict, against clusters of growing size. Claims made from it are ratios.
+//! Benchmarks the hot path, a single verdict, at several cluster sizes. Results are reported as
+//! ratios.
 
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,
     clippy::disallowed_methods,
     missing_docs,
-    reason = "a benchmark stops at the first surprise, reads the clock and says what it found"
+    reason = "benchmarks panic on unexpected errors, read the clock and print their results"
 )]
 
 use std::time::{Duration, Instant};
@@ -21,17 +22,17 @@ use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
-/// Pods of one StatefulSet.
+/// Pods per StatefulSet.
 const MEMBERS: usize = 5;
 
-/// Pods of one namespace.
+/// Pods per namespace.
 const PER_NAMESPACE: usize = 100;
 
 fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// A cluster of StatefulSets of five, twenty of them a namespace.
+/// Builds a cluster of five-pod StatefulSets, twenty per namespace.
 fn cluster(pods: usize) -> Inventory {
     let mut objects = Vec::new();
     for index in 0..pods / PER_NAMESPACE {
@@ -144,10 +145,10 @@ fn benchmark(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Verdicts whose times are sorted for the tail.
+/// Number of verdicts sampled for tail latency.
 const VERDICTS: usize = 50_000;
 
-/// The median and the 99th percentile of single verdicts, beside criterion's means.
+/// Prints the median and 99th percentile latency of a verdict, in addition to criterion's means.
 fn tail(_: &mut Criterion) {
     let policies = policies(1);
     let request = request("PodChaos", &pod_chaos());

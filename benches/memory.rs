@@ -1,11 +1,11 @@
-//! How much memory the process takes with clusters of growing size, as the system tells it.
+//! Measures the resident memory of the process at several cluster sizes, as reported by the OS.
 
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,
     clippy::disallowed_methods,
     missing_docs,
-    reason = "a measurement stops at the first surprise, reads the clock and says what it found"
+    reason = "benchmarks panic on unexpected errors, read the clock and print their results"
 )]
 
 mod cluster;
@@ -16,11 +16,11 @@ use std::time::Instant;
 use firebreak::inventory::Cluster;
 use firebreak::object::Object;
 
-/// That of the program: how much is held depends on it.
+/// The allocator that the binary uses, since memory usage depends on it.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// What the process has in memory, in MB.
+/// Returns the resident set size of the process, in MB.
 fn resident() -> f64 {
     const PAGE: f64 = 4096.0;
     let told = fs::read_to_string("/proc/self/statm").unwrap();
@@ -28,7 +28,7 @@ fn resident() -> f64 {
     pages * PAGE / 1e6
 }
 
-/// One size a process: what is freed stays with it.
+/// Measures each size in its own process, because freed memory stays resident.
 fn main() {
     let sizes = std::env::args().filter_map(|it| it.parse().ok());
     let sizes: Vec<usize> = sizes.collect();
@@ -61,8 +61,9 @@ fn measure(pods: usize) {
     let two = resident();
     let size = bytes / 1_000_000;
     println!(
-        "{pods} pods, {objects} objects, {size} MB of JSON: {before:.0} MB before, {kept:.0} MB kept, \
-         {one:.0} MB with an inventory ({took:.0?}), {two:.0} MB while there are two; {} groups",
+        "{pods} pods, {objects} objects, {size} MB of JSON: {before:.0} MB baseline, {kept:.0} \
+         MB with objects cached, {one:.0} MB with one inventory ({took:.0?}), {two:.0} MB with \
+         two; {} groups",
         inventory.groups().len().max(again.groups().len())
     );
 }

@@ -1,11 +1,11 @@
-//! What reading costs, kind by kind, and what it costs an object that is no chaos; then ten thousand
-//! manifests of every kind mixed, from their text to their verdicts. Claims made from it are ratios.
+//! Benchmarks the readers on each chaos kind and on ordinary objects, then 10,000 mixed manifests
+//! from parsing to verdict. Results are reported as ratios.
 
 #![allow(
     clippy::unwrap_used,
     clippy::disallowed_methods,
     missing_docs,
-    reason = "a benchmark stops at the first surprise and reads the clock"
+    reason = "benchmarks panic on unexpected errors and read the clock"
 )]
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
@@ -20,10 +20,10 @@ use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
-/// Where one drill is written in every tool's words.
+/// Directory of examples that express the same drill for every chaos tool.
 const DRILL: &str = "one-drill/";
 
-/// Mixed manifests, half of them chaos.
+/// Number of mixed manifests, half of which are chaos objects.
 const MIXED: usize = 10_000;
 
 fn objects_of(values: impl IntoIterator<Item = Value>) -> Vec<Object> {
@@ -31,7 +31,7 @@ fn objects_of(values: impl IntoIterator<Item = Value>) -> Vec<Object> {
     objects.map(|value| Object::new(value).unwrap()).collect()
 }
 
-/// The drill, by the name of its file.
+/// Returns the objects of the drill, with their file names.
 fn drill() -> Vec<(String, Object)> {
     let drill = examples().unwrap().into_iter().filter_map(|example| {
         let name = example.file.strip_prefix(DRILL)?.trim_end_matches(".yaml");
@@ -42,7 +42,8 @@ fn drill() -> Vec<(String, Object)> {
     drill.collect()
 }
 
-/// Objects of every cluster that are no chaos, each of a kind that a reader looks at or none does.
+/// Returns common non-chaos objects, both of kinds that a reader inspects and of kinds that none
+/// does.
 fn ordinary() -> Vec<(String, Object)> {
     let container = json!({"name": "main", "image": "registry.example/shop:1.2",
                            "command": ["/shop", "--port=8080"]});
@@ -89,7 +90,7 @@ fn reading(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Manifests of every kind in turn, chaos and not, as one text.
+/// Returns a YAML stream that alternates chaos and ordinary objects, cycling through all kinds.
 fn mixed() -> String {
     let chaos = drill();
     let ordinary = ordinary();

@@ -1,10 +1,11 @@
-//! Rules: what sixteen of them cost over an object of 5 KiB and a radius of 50 pods, beside the same
-//! policy without rules, and what compiling one costs. Claims made from it are differences and ratios.
+//! Benchmarks 16 CEL rules on a 5 KiB object with a blast radius of 50 pods, against the same
+//! policy without rules, and the compilation of one rule. Results are reported as differences and
+//! ratios.
 
 #![allow(
     clippy::unwrap_used,
     missing_docs,
-    reason = "a benchmark stops at the first surprise"
+    reason = "benchmarks panic on unexpected errors"
 )]
 
 use std::hint::black_box;
@@ -20,10 +21,10 @@ use firebreak::policy::{Case, PolicySet, evaluate};
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
-/// Pods that the experiment can hit.
+/// Number of candidate pods of the experiment.
 const PODS: usize = 50;
 
-/// Rules over the object, the request and the namespace.
+/// Rules that read the object, the request and the namespace.
 const PLAIN: [&str; 16] = [
     "object.metadata.namespace == 'shop'",
     "object.spec.mode in ['fixed', 'one', 'all']",
@@ -43,7 +44,7 @@ const PLAIN: [&str; 16] = [
     "now.getDayOfWeek() < 7",
 ];
 
-/// Rules over the radius.
+/// Rules that read the blast radius.
 const RADIUS: [&str; 16] = [
     "blast.pods.size() <= 50",
     "blast.groups.all(g, g.remaining >= 0)",
@@ -98,7 +99,7 @@ fn cluster() -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// A chaos object of 5 KiB, most of it annotations.
+/// Returns a 5 KiB chaos object that consists mostly of annotations.
 fn chaos() -> Object {
     let note = "lorem ipsum dolor sit amet ".repeat(8);
     let notes = (0..21).map(|index| (format!("note-{index}"), json!(note)));
@@ -130,7 +131,7 @@ fn policy(rules: &[&str]) -> PolicySet {
     PolicySet::compile(&[policy]).unwrap()
 }
 
-/// What a case is made of.
+/// Owned data that a `Case` borrows.
 struct Given {
     request: Request,
     experiment: Experiment,
@@ -176,14 +177,18 @@ fn benchmark(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("rules");
     let mut bench = |name: &str, rules: &[&str]| {
         let policies = policy(rules);
-        assert_eq!(evaluate(&policies, &case), [], "all of them are kept");
+        assert_eq!(
+            evaluate(&policies, &case),
+            [],
+            "all rules must be satisfied"
+        );
         group.bench_function(name, |bencher| {
             bencher.iter(|| evaluate(black_box(&policies), black_box(&case)));
         });
     };
     bench("none", &[]);
-    bench("16 that do not read the radius", &PLAIN);
-    bench("16 that read the radius", &RADIUS);
+    bench("16 that do not read the blast radius", &PLAIN);
+    bench("16 that read the blast radius", &RADIUS);
     let mixed: Vec<&str> = PLAIN[..8].iter().chain(&RADIUS[..8]).copied().collect();
     bench("16, half of each", &mixed);
     group.bench_function("compiling one", |bencher| {

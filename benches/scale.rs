@@ -1,18 +1,19 @@
-//! What one verdict costs as clusters, policies and live experiments become many: one of them grows, the
-//! others stay as they are in a cluster of usual size. Everything takes turns in one process, so that what is
-//! claimed from it is a ratio of neighbours.
+//! Measures how the cost of a verdict scales with pods, policies and live experiments. One
+//! dimension grows while the others stay at their baseline. Measurements are interleaved in one
+//! process, so results are ratios between adjacent samples.
 //!
-//! `cargo bench --bench scale` prints tables; with a folder after `--` it draws charts into it as well.
+//! `cargo bench --bench scale` prints tables. Given a directory after `--`, it also writes charts
+//! there.
 
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,
     clippy::disallowed_methods,
-    reason = "a benchmark stops at the first surprise, reads the clock and says what it found"
+    reason = "benchmarks panic on unexpected errors, read the clock and print their results"
 )]
 
 mod chart;
-#[allow(dead_code, reason = "each benchmark uses what it needs of it")]
+#[allow(dead_code, reason = "each benchmark uses only part of the module")]
 mod cluster;
 
 use std::hint::black_box;
@@ -29,14 +30,14 @@ use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
-/// The pods of a cluster of usual size. The shipped policies are in force there, and nothing else is live.
+/// Pods in the baseline cluster, which has the default policies and no live experiments.
 const PODS: usize = 10_000;
 
-/// How many turns each measurement has, and how long one lasts at least.
+/// Number of samples per measurement, and minimum duration of a sample.
 const TURNS: usize = 15;
 const TURN: Duration = Duration::from_millis(4);
 
-/// The workload that is experimented on, and its namespace, which has twenty.
+/// Indexes of the target workload and of its namespace, which has twenty workloads.
 const OWN: usize = 61;
 const PLACE: usize = 3;
 const PER_NAMESPACE: usize = 20;
@@ -53,7 +54,7 @@ fn inventory(pods: usize) -> Inventory {
     cluster.inventory()
 }
 
-/// A pod-failure of so many pods of a workload.
+/// Returns a pod-failure PodChaos that targets `value` pods of a workload.
 fn chaos(name: &str, workload: usize, value: usize) -> Object {
     let place = format!("team-{}", workload / PER_NAMESPACE);
     let labels = json!({"app.kubernetes.io/instance": format!("service-{workload}")});
@@ -71,7 +72,8 @@ fn shipped() -> Vec<Value> {
     manifests.map(|it| it.object.value().clone()).collect()
 }
 
-/// The shipped policy for everything over and over; all but the first `everywhere` are some other team's.
+/// Returns `count` copies of the `default` policy. All but the first `matching` protect the
+/// namespaces of other teams.
 fn policies(count: usize, everywhere: usize) -> PolicySet {
     let shipped = shipped();
     let mut found = shipped.iter();
@@ -88,7 +90,8 @@ fn policies(count: usize, everywhere: usize) -> PolicySet {
     PolicySet::compile(&named.collect::<Vec<_>>()).unwrap()
 }
 
-/// The same cluster with so many experiments live on these workloads in turn, none of which is the own one.
+/// Returns `inventory` with `count` live experiments, assigned round-robin to `workloads` other
+/// than the target.
 fn with_live(
     inventory: &Inventory,
     count: usize,
@@ -103,7 +106,7 @@ fn with_live(
     inventory.clone().with_live(found)
 }
 
-/// What is measured: a line of a chart, how many there are, and what is done.
+/// One point of a chart: its line, its x value and the operation to measure.
 struct Case<'a> {
     line: &'static str,
     many: usize,
@@ -122,7 +125,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// One verdict on the failure of so many of five pods, of which two must be left.
+    /// Measures the verdict on failing `hit` of five pods, of which two must remain.
     fn verdict(
         line: &'static str,
         many: usize,
@@ -142,7 +145,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Repeats it for a turn: how long it took each time, in microseconds.
+    /// Repeats the operation for one sample and records its mean duration, in microseconds.
     fn turn(&mut self) {
         let (begun, mut times) = (Instant::now(), 0.0);
         while begun.elapsed() < TURN {
@@ -159,7 +162,8 @@ impl<'a> Case<'a> {
     }
 }
 
-/// Measures the cases in turns and tells of them; where a folder is given, in a chart there too.
+/// Measures the cases interleaved and prints the results. Also writes a chart if a directory was
+/// given.
 fn compare(file: &str, (title, across): (&str, &str), mut cases: Vec<Case<'_>>) {
     for _ in 0..TURNS {
         cases.iter_mut().for_each(Case::turn);
@@ -197,12 +201,12 @@ fn by_pods(usual: &Inventory, shipped: &PolicySet) {
     let (few, many) = (inventory(1_000), inventory(100_000));
     let clusters = [(1_000, &few), (PODS, usual), (100_000, &many)];
     let cases = clusters.into_iter().flat_map(|(pods, inventory)| {
-        [("allowed", 1), ("denied, with what would be allowed", 4)]
+        [("allowed", 1), ("denied, with a suggestion", 4)]
             .map(|(line, hit)| Case::verdict(line, pods, (inventory, shipped), hit))
     });
     compare(
         "pods",
-        ("One verdict, by the pods of the cluster", "pods"),
+        ("Verdict latency by number of pods", "pods"),
         cases.collect(),
     );
 }
@@ -211,14 +215,14 @@ fn by_policies(usual: &Inventory) {
     let sets = [1, 100, 1_000].map(|count| (count, policies(count, count), policies(count, 1)));
     let cases = sets.iter().flat_map(|(count, all, one)| {
         [
-            ("all of them protect the victim", all),
-            ("one does, the others are other teams'", one),
+            ("all protect the target", all),
+            ("one protects the target", one),
         ]
         .map(|(line, set)| Case::verdict(line, *count, (usual, set), 1))
     });
     compare(
         "policies",
-        ("One verdict, by the policies in force", "policies"),
+        ("Verdict latency by number of policies", "policies"),
         cases.collect(),
     );
 }
@@ -240,15 +244,20 @@ fn by_live(usual: &Inventory, shipped: &PolicySet) {
     for (count, inventory) in &far {
         let both = (inventory, shipped);
         cases.push(Case::verdict("live in other namespaces", *count, both, 1));
-        cases.push(Case::verdict("the same, denied", *count, both, 4));
-        cases.push(Case::new("reservations put beside them", *count, || {
+        cases.push(Case::verdict(
+            "live in other namespaces, denied",
+            *count,
+            both,
+            4,
+        ));
+        cases.push(Case::new("applying reservations", *count, || {
             drop(black_box(inventory.with_reserved(Vec::new(), Vec::new())));
         }));
     }
     compare(
         "live",
         (
-            "One verdict, by the experiments that are live",
+            "Verdict latency by number of live experiments",
             "live experiments",
         ),
         cases,

@@ -1,13 +1,14 @@
-//! The webhook over TLS, against a server that parses the same body and allows everything. Both run in
-//! this process and take turns, so that what is claimed from it is a ratio of neighbours.
+//! Benchmarks the webhook over TLS against a baseline server that parses the same body and allows
+//! everything. Both run interleaved in this process, so results are ratios between adjacent
+//! batches.
 //!
-//! `cargo bench --bench webhook` prints throughput, and the median and 99th percentile of single answers.
+//! `cargo bench --bench webhook` prints throughput, and the median and 99th percentile latency.
 
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,
     clippy::disallowed_methods,
-    reason = "a benchmark stops at the first surprise, reads the clock and says what it found"
+    reason = "benchmarks panic on unexpected errors, read the clock and print their results"
 )]
 
 use std::sync::Arc;
@@ -35,15 +36,15 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 use tokio::sync::watch;
 
-/// Pods of the cluster, of one StatefulSet, and of one namespace.
+/// Pods in the cluster, per StatefulSet and per namespace.
 const PODS: usize = 10_000;
 const MEMBERS: usize = 5;
 const PER_NAMESPACE: usize = 100;
 
-/// How many policies are in force.
+/// Number of policies in force.
 const POLICIES: usize = 16;
 
-/// How many requests are under way at once, how many make a turn, and how many turns each server has.
+/// Concurrent requests, requests per batch, and batches per server.
 const AT_ONCE: usize = 16;
 const TURN: usize = 2_000;
 const TURNS: usize = 60;
@@ -81,14 +82,14 @@ fn pod(place: &str, owner: &str, ordinal: usize) -> Value {
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-/// How many policies are in force, and of how many of them each namespace is some business.
+/// Name of each policy set, and the number of its policies that apply to every namespace.
 const SETS: [(&str, usize); 2] = [
-    ("firebreak, 16 that all look", POLICIES),
-    ("firebreak, 3 and 13 of other teams", 3),
+    ("firebreak, 16 of 16 policies match", POLICIES),
+    ("firebreak, 3 of 16 policies match", 3),
 ];
 
-/// The shipped policies over and over, but for the first `everywhere` each for a team that the namespaces
-/// here are not of.
+/// Returns copies of the default policies. All but the first `matching` select a team that owns no
+/// namespace in the cluster.
 fn policies(everywhere: usize) -> PolicySet {
     let shipped = Reader::default().read_text("policies", DEFAULT_POLICIES);
     let copies = shipped.manifests.iter().cycle().take(POLICIES);
@@ -104,7 +105,8 @@ fn policies(everywhere: usize) -> PolicySet {
     PolicySet::compile(&named.collect::<Vec<_>>()).unwrap()
 }
 
-/// The review of a PodChaos of two of five pods, as the API server sends it.
+/// Returns the AdmissionReview of a PodChaos that targets one of five pods, as the API server sends
+/// it.
 fn body() -> Vec<u8> {
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "bench", "namespace": "ns-3", "uid": "3f5f4c5e-4d0c-4e0a-9a49-1f0f4f7f5d11",
@@ -128,7 +130,7 @@ fn body() -> Vec<u8> {
     serde_json::to_vec(&review).unwrap()
 }
 
-/// Parses the review, and allows it.
+/// Baseline handler: parses the review and allows it.
 async fn allow(body: Bytes) -> impl IntoResponse {
     let review: Value = serde_json::from_slice(&body).unwrap();
     let uid = review["request"]["uid"].clone();
@@ -138,7 +140,7 @@ async fn allow(body: Bytes) -> impl IntoResponse {
     ([(header::CONTENT_TYPE, "application/json")], body)
 }
 
-/// A server of these routes, for as long as this process runs; where it is.
+/// Serves `routes` until the process exits, and returns the URL.
 fn serve(runtime: &Runtime, certificate: &Throwaway, routes: Router) -> String {
     let _context = runtime.enter();
     let live = Some(Arc::clone(&certificate.live));
@@ -153,8 +155,8 @@ fn serve(runtime: &Runtime, certificate: &Throwaway, routes: Router) -> String {
     format!("https://{address}/validate")
 }
 
-/// The guard of a large cluster under many policies. What is reserved is left out: that is a write to
-/// the API server, and no work of this process.
+/// Creates the validating webhook for a large cluster with many policies. Reservations are left
+/// out, because their cost is a write to the API server and not work in this process.
 fn guard(inventory: &Arc<Inventory>, everywhere: usize) -> Guard {
     let view = View {
         inventory: Arc::clone(inventory),
@@ -163,7 +165,7 @@ fn guard(inventory: &Arc<Inventory>, everywhere: usize) -> Guard {
     Guard::new(Arc::new(view), Arc::new(Timestamp::now))
 }
 
-/// Sends a turn of requests; how long it took, and each answer.
+/// Sends one batch of requests. Returns its total duration and the latency of each request.
 fn turn(
     runtime: &Runtime,
     clients: &[Client],
@@ -225,7 +227,7 @@ fn main() {
         }
     }
     println!(
-        "{PODS} pods, {POLICIES} policies, {AT_ONCE} requests at once, {TURNS} turns of {TURN} each"
+        "{PODS} pods, {POLICIES} policies, {AT_ONCE} concurrent requests, {TURNS} batches of {TURN}"
     );
     let names = [("bare", 0)].into_iter().chain(SETS).map(|(name, _)| name);
     for ((name, mut times), ratios) in names.zip(times).zip(ratios) {

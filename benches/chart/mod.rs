@@ -1,26 +1,26 @@
-//! Charts of what was measured, as small SVG files: both axes logarithmic, readable on light and dark pages.
+//! Renders benchmark results as small log-log SVG charts that are readable on light and dark pages.
 
 use std::fmt::Write;
 
 const WIDTH: f64 = 640.0;
 const HEIGHT: f64 = 360.0;
-/// Where the axes are: left, top, right, bottom.
+/// Bounds of the plot area: left, top, right, bottom.
 const FRAME: [f64; 4] = [70.0, 42.0, 600.0, 306.0];
 const COLOURS: [&str; 4] = ["#2f81f7", "#d9730d", "#2da44e", "#a371f7"];
 
-/// The page around a chart may be dark while the reader's system is light, so it brings its own ground.
+/// The chart has its own background, because the page may be dark while the system theme is light.
 const STYLE: &str = "text{font:13px sans-serif;fill:#1f2328}.ground{fill:#fff}.grid{stroke:#d0d7de}\
     @media(prefers-color-scheme:dark){text{fill:#e6edf3}.ground{fill:#0d1117}.grid{stroke:#30363d}}";
 
-/// What is drawn.
+/// A line chart.
 pub(crate) struct Chart<'a> {
     pub(crate) title: &'a str,
-    /// What the axes say: across, and up.
+    /// Labels of the x and y axes.
     pub(crate) axes: [&'a str; 2],
     pub(crate) lines: Vec<Line<'a>>,
 }
 
-/// A line, and the points on it.
+/// A named series of points.
 pub(crate) struct Line<'a> {
     pub(crate) name: &'a str,
     pub(crate) points: Vec<[f64; 2]>,
@@ -69,7 +69,7 @@ impl Chart<'_> {
     }
 }
 
-/// From the logarithms of values to where they are.
+/// Maps the logarithm of a value to a coordinate.
 struct Scale {
     low: f64,
     high: f64,
@@ -82,7 +82,7 @@ impl Scale {
         self.ends[0] + part * (self.ends[1] - self.ends[0])
     }
 
-    /// The powers of ten from end to end.
+    /// Returns the powers of ten that the axis spans.
     fn decades(&self) -> impl Iterator<Item = f64> + use<> {
         let high = self.high;
         let all = std::iter::successors(Some(self.low), |it| Some(it + 1.0));
@@ -135,7 +135,7 @@ fn rule(svg: &mut String, [x1, y1]: [f64; 2], [x2, y2]: [f64; 2]) {
     );
 }
 
-/// With a comma at each thousand, as pages write them.
+/// Formats a number with thousands separators, as in the documentation.
 pub(crate) fn number(value: f64) -> String {
     if value < 1.0 {
         return format!("{value:.1}");

@@ -1,14 +1,14 @@
-//! A cluster in the shape of real ones, object by object, as an API server tells of it.
+//! Generates the objects of a realistic cluster, as an API server would return them.
 
 use serde_json::{Value, json};
 
-/// Pods of one namespace.
+/// Pods per namespace.
 const PER_NAMESPACE: usize = 100;
-/// Pods of one workload.
+/// Pods per workload.
 const REPLICAS: usize = 5;
-/// Pods of one node.
+/// Pods per node.
 const PER_NODE: usize = 30;
-/// Old ReplicaSets that a Deployment leaves behind.
+/// ReplicaSets in the revision history of each Deployment.
 const REVISIONS: usize = 10;
 
 const CONDITIONS: [&str; 5] = [
@@ -24,7 +24,7 @@ const TAINTS: [&str; 2] = [
     "node.kubernetes.io/unreachable",
 ];
 
-/// Every object of a cluster with this many pods, one after the other.
+/// Generates all objects of a cluster with this many pods.
 pub(crate) fn objects(pods: usize) -> impl Iterator<Item = Value> {
     let nodes = (0..=pods / PER_NODE).map(node);
     let namespaces = (0..=pods / PER_NAMESPACE).map(|index| {
@@ -38,7 +38,7 @@ fn namespace(index: usize) -> String {
     format!("team-{index}")
 }
 
-/// One workload with all that belongs to it: every third is a database without an operator.
+/// Returns a workload and its related objects. Every third one is a database without an operator.
 fn workload(index: usize) -> Vec<Value> {
     let place = namespace(index * REPLICAS / PER_NAMESPACE);
     let name = format!("service-{index}");
@@ -97,7 +97,6 @@ fn replica_set(place: &str, name: &str, revision: usize, template: &Value) -> Va
     object
 }
 
-/// A pod of a workload.
 fn pod(index: usize, ordinal: usize) -> Value {
     let place = namespace(index * REPLICAS / PER_NAMESPACE);
     let workload = format!("service-{index}");

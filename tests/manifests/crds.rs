@@ -1,5 +1,5 @@
-//! The CustomResourceDefinitions under `manifests/crds` are those that the types generate.
-//! `UPDATE=1 cargo test manifests_crds` rewrites them.
+//! Checks that the CRDs in `manifests/crds` match those generated from the Rust types.
+//! `UPDATE=1 cargo test manifests::crds` regenerates them.
 
 use std::path::PathBuf;
 
@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::support::command::program;
 
-/// The fields that take anything: a chaos object of whatever kind, and what an operator's section may hold.
+/// Fields that preserve unknown fields: chaos objects of any kind, and operator-specific sections.
 const ANYTHING: [&str; 5] = [
     "BlastLedger.spec.reservations[].object",
     "BackupDefaults.spec.overrides[]",
@@ -35,7 +35,7 @@ fn schemas() -> Vec<(String, Value)> {
     .collect()
 }
 
-/// Calls `look` with the path of every schema within `schema`.
+/// Calls `visit` with the path of `schema` and of every schema nested in it.
 fn walk(path: &str, schema: &Value, look: &mut dyn FnMut(&str, &Value)) {
     look(path, schema);
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
@@ -48,7 +48,6 @@ fn walk(path: &str, schema: &Value, look: &mut dyn FnMut(&str, &Value)) {
     }
 }
 
-/// A definition as it is written.
 fn written(crd: &CustomResourceDefinition) -> String {
     serde_saphyr::to_string(&serde_json::to_value(crd).unwrap()).unwrap()
 }
@@ -59,7 +58,7 @@ fn the_definitions_are_as_generated() {
     for crd in crds() {
         let path = folder.join(format!("{}.yaml", crd.spec.names.plural));
         let generated = format!(
-            "# Generated from the `spec` types in src; `firebreak crds` prints the same.\n{}",
+            "# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.\n{}",
             written(&crd)
         );
         if std::env::var_os("UPDATE").is_some() {
@@ -68,7 +67,7 @@ fn the_definitions_are_as_generated() {
         let stored = std::fs::read_to_string(&path).unwrap_or_default();
         assert!(
             stored == generated,
-            "{} is not as generated; UPDATE=1 rewrites it",
+            "{} is out of date; regenerate it with UPDATE=1",
             path.display()
         );
     }
@@ -79,11 +78,11 @@ fn the_program_prints_every_definition() {
     let printed = program(&["crds"]).output().unwrap().stdout;
     let generated = crds();
     let generated = generated.iter().map(|crd| format!("---\n{}", written(crd)));
-    // What is rewritten now is in the program when it is built again.
+    // The binary embeds the files, so it only has the regenerated ones after the next build.
     let rewritten = std::env::var_os("UPDATE").is_some();
     assert!(
         rewritten || String::from_utf8(printed).unwrap() == generated.collect::<String>(),
-        "`firebreak crds` prints others than the types generate: src/cli/crds.rs lists them"
+        "the output of `firebreak crds` differs from the generated CRDs; check the list in src/cli/crds.rs"
     );
 }
 
@@ -97,7 +96,7 @@ fn every_field_of_a_definition_is_described_and_typed() {
             let anything = ANYTHING.contains(&path);
             assert!(
                 schema["x-kubernetes-preserve-unknown-fields"].is_null() || anything,
-                "{path} takes anything"
+                "{path} preserves unknown fields"
             );
             for combined in ["anyOf", "oneOf", "allOf", "not", "$ref", "nullable"] {
                 assert!(schema[combined].is_null(), "{path} uses {combined}");

@@ -1,4 +1,4 @@
-//! The image: what its file says, and that what it copies is enough to build the program.
+//! Checks the Dockerfile, and that the files it copies are enough to build the binary.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,14 +7,15 @@ use std::process::Command;
 
 use crate::support::source::{root, source, sources};
 
-/// An instruction of the Dockerfile: its word, and the rest of its lines.
+/// Returns the keyword and arguments of each Dockerfile instruction, with continuation lines
+/// joined.
 fn instructions() -> Vec<(String, String)> {
     let text = source("Dockerfile").text.replace("\\\n", " ");
     let lines = text.lines().map(str::trim);
     let said = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
     let parts = said.map(|line| {
         line.split_once(' ')
-            .expect("an instruction and what it is for")
+            .expect("an instruction should have a keyword and arguments")
     });
     parts
         .map(|(word, rest)| (word.to_owned(), rest.trim().to_owned()))
@@ -28,7 +29,7 @@ fn of(word: &str) -> Vec<String> {
         .collect()
 }
 
-/// What the first stage copies from the tree.
+/// Returns the paths that the build stage copies from the repository.
 fn copied() -> Vec<String> {
     let copies = of("COPY")
         .into_iter()
@@ -53,17 +54,22 @@ fn the_image_holds_the_program_alone_and_runs_it_as_nobody() {
     let numbers: Vec<u32> = user.split(':').map(|part| part.parse().unwrap()).collect();
     assert!(numbers.iter().all(|number| *number > 10_000), "{user}");
     assert_eq!(of("ENTRYPOINT"), ["[\"/firebreak\"]"]);
-    assert!(of("ADD").is_empty(), "ADD downloads and unpacks");
+    assert!(
+        of("ADD").is_empty(),
+        "ADD can download and unpack files; use COPY"
+    );
     assert!(
         of("HEALTHCHECK").is_empty(),
-        "the cluster probes, and there is no shell"
+        "the kubelet runs the probes, and the image has no shell"
     );
 }
 
 #[test]
 fn the_image_is_built_with_named_versions() {
     let base = of("ARG").remove(0);
-    let (_, tag) = base.rsplit_once(':').expect("a tag");
+    let (_, tag) = base
+        .rsplit_once(':')
+        .expect("the base image should have a tag");
     assert!(
         tag.starts_with(|first: char| first.is_ascii_digit()),
         "{base}"
@@ -73,7 +79,10 @@ fn the_image_is_built_with_named_versions() {
         .lines()
         .find_map(|line| line.strip_prefix("rust-version = "));
     let oldest = oldest.unwrap().trim_matches('"');
-    assert!(tag.starts_with(oldest), "{tag} is not {oldest}");
+    assert!(
+        tag.starts_with(oldest),
+        "base image tag {tag} does not match rust-version {oldest}"
+    );
     let toolchain = of("ENV").remove(0);
     assert!(
         toolchain.starts_with(&format!("RUSTUP_TOOLCHAIN={oldest}")),
@@ -130,14 +139,14 @@ fn what_is_copied_is_let_through_and_enough() {
             let read = folder.join(&file.path).parent().unwrap().join(path);
             assert!(
                 read.is_file(),
-                "{} reads {path}, which is not copied",
+                "{} includes {path}, which the Dockerfile does not copy",
                 file.path
             );
         }
     }
 }
 
-/// Copies a file or a folder of the project.
+/// Copies a file or directory of the repository into `to`.
 fn copy(name: &str, to: &Path) {
     let from = root().join(name);
     let files = if from.is_dir() {

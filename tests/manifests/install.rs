@@ -1,5 +1,6 @@
-//! What is installed: the files agree with each other, nothing of ours waits for us, and the pods ask
-//! for nothing that they do not need. `UPDATE=1 cargo test install` rewrites what is generated.
+//! Checks that the installation manifests are consistent, that installing firebreak does not depend
+//! on its own webhooks, and that the pods have minimal privileges. `UPDATE=1 cargo test install`
+//! regenerates the generated files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -16,7 +17,7 @@ use serde_json::{Value, json};
 use crate::manifests::webhook_config::{is_as_generated, texts, word};
 use crate::support::source::{root, source, sources};
 
-/// What a cluster starts from, as it lies in kube-system: API group, resource.
+/// API group and resource of the objects that a cluster needs to start, as found in kube-system.
 const KUBE_SYSTEM: &[(&str, &str)] = &[
     ("", "configmaps"),
     ("", "endpoints"),
@@ -41,20 +42,20 @@ const KUBE_SYSTEM: &[(&str, &str)] = &[
     ("storage.k8s.io", "csinodes"),
 ];
 
-/// The files of the installation, in the order in which they are applied.
+/// Returns the paths of the installation manifests, in apply order.
 fn parts() -> Vec<String> {
     let listed = &documents("manifests/kustomization.yaml")[0]["resources"];
     let paths = texts(listed).into_iter();
     paths.map(|path| format!("manifests/{path}")).collect()
 }
 
-/// The documents of a file.
+/// Returns the YAML documents of a file.
 pub(crate) fn documents(path: &str) -> Vec<Value> {
     let documents = yaml::read(&source(path).text, yaml::LARGEST).into_iter();
     documents.map(|document| document.unwrap().value).collect()
 }
 
-/// Every object of the installation.
+/// Returns all objects of the installation.
 fn installed() -> Vec<Value> {
     parts().iter().flat_map(|path| documents(path)).collect()
 }
@@ -66,7 +67,8 @@ fn deployment() -> Value {
 
 #[test]
 fn install_yaml_holds_every_part_in_order() {
-    let mut all = String::from("# Generated from the files that kustomization.yaml lists.\n");
+    let mut all =
+        String::from("# Generated from the files listed in kustomization.yaml; do not edit.\n");
     for path in parts() {
         let text = source(&path).text;
         let separator = if text.contains("\n---\n") || text.starts_with("---\n") {
@@ -144,19 +146,23 @@ fn nothing_of_ours_and_nothing_a_cluster_starts_from_waits_for_us() {
                 let stopped = stops(webhook, &object);
                 assert!(
                     !stopped,
-                    "{} {} waits for {}",
+                    "{} {} would be blocked by webhook {}",
                     object["kind"], object["metadata"]["name"], webhook["name"]
                 );
             }
             for (group, resource) in KUBE_SYSTEM {
                 let plain = covers(webhook, group, resource) && !is_narrowed(webhook);
-                assert!(!plain, "{resource} wait for {}", webhook["name"]);
+                assert!(
+                    !plain,
+                    "{resource} would be blocked by webhook {}",
+                    webhook["name"]
+                );
             }
         }
     }
 }
 
-/// Whether a webhook that fails closed may stop an object from being created.
+/// Whether a fail-closed webhook could block the creation of `object`.
 fn stops(webhook: &Value, object: &Value) -> bool {
     let (group, _) = word(&object["apiVersion"])
         .split_once('/')
@@ -174,7 +180,7 @@ fn stops(webhook: &Value, object: &Value) -> bool {
     covered && (marked || !is_narrowed(webhook))
 }
 
-/// Whether it asks only about what carries labels of chaos.
+/// Whether the webhook is only called for objects with chaos labels.
 fn is_narrowed(webhook: &Value) -> bool {
     let conditions = webhook["matchConditions"].as_array().into_iter().flatten();
     let mut names = conditions.map(|it| word(&it["name"]));
@@ -254,7 +260,7 @@ fn one_pod_at_least_answers_while_others_go() {
     }
 }
 
-/// A node that is lost, or drained, takes both replicas where they were together.
+/// If both replicas run on one node, losing or draining that node takes down both.
 #[test]
 fn what_becomes_of_a_node_keeps_nobody_waiting() {
     let all = installed();
@@ -272,7 +278,8 @@ fn what_becomes_of_a_node_keeps_nobody_waiting() {
     }
 }
 
-/// Beside those that they replace new replicas would find every node taken, and end up on one.
+/// If old replicas counted, new ones would find every node occupied and could end up on the same
+/// one.
 #[test]
 fn an_upgrade_leaves_replicas_apart() {
     let pod = &deployment()["spec"]["template"]["spec"];
@@ -287,7 +294,8 @@ fn an_upgrade_leaves_replicas_apart() {
     }
 }
 
-/// Where a cluster limits who may have a critical priority, a namespace without a quota of it gets no such pod.
+/// Clusters that restrict critical priority classes reject such pods in a namespace without a
+/// matching quota.
 #[test]
 fn a_quota_lets_the_pods_have_their_priority() {
     let all = installed();
@@ -296,11 +304,12 @@ fn a_quota_lets_the_pods_have_their_priority() {
     assert_eq!(scope["scopeName"], "PriorityClass");
     let priority = &deployment()["spec"]["template"]["spec"]["priorityClassName"];
     assert_eq!(scope["values"], json!([priority]));
-    // What it counted would have to be counted before the first pod is made.
+    // With a hard limit, usage would have to be computed before the first pod could be created.
     assert!(quota["spec"]["hard"].is_null());
 }
 
-/// From the API server to the program: the registration, the Service, the pods, and who may reach them.
+/// Follows a request from the API server through the webhook configuration, the Service, the pods
+/// and the NetworkPolicy.
 #[test]
 fn the_port_that_the_api_server_calls_leads_to_the_program() {
     let all = installed();
@@ -333,7 +342,7 @@ fn the_port_that_the_api_server_calls_leads_to_the_program() {
     };
     let default = Config::read(&nothing).unwrap().listen.port();
     assert_eq!(port["containerPort"], default);
-    // An API server calls from wherever it runs, most often from no pod.
+    // The API server usually does not run in a pod, so the rule cannot restrict the source.
     let ingress = &of_kind("NetworkPolicy")["spec"]["ingress"];
     let lets_in = |it: &&Value| {
         it["ports"]
@@ -353,13 +362,14 @@ fn the_api_server_is_reached_at_every_port_where_one_listens() {
     let rules = policy["spec"]["egress"].as_array().unwrap().iter();
     let ports = rules.flat_map(|it| it["ports"].as_array().unwrap());
     let ports: Vec<u64> = ports.filter_map(|it| it["port"].as_u64()).collect();
-    // The last is that of MicroK8s.
+    // MicroK8s uses 16443.
     for port in [443, 6443, 8443, 16443] {
         assert!(ports.contains(&port), "{port}: {ports:?}");
     }
 }
 
-/// OpenShift resolves names behind port 5353, and its rules see the port of the pod, not that of the Service.
+/// OpenShift's DNS pods listen on port 5353, and its network rules match the pod port, not the
+/// Service port.
 #[test]
 fn names_are_resolved_at_every_port_where_a_cluster_does_that() {
     let mut all = installed().into_iter();
@@ -379,7 +389,7 @@ fn names_are_resolved_at_every_port_where_a_cluster_does_that() {
     }
 }
 
-/// What a ConfigMap of ours has the program do.
+/// Parses the configuration in a shipped ConfigMap.
 fn configured(path: &str) -> Config {
     let config = documents(path).remove(0);
     let sources = Sources {
@@ -396,7 +406,7 @@ fn the_program_accepts_every_configuration_that_is_installed() {
     configured("overlays/cert-manager/config.yaml");
 }
 
-/// The program reads its configuration when it starts, and webhooks may be applied later.
+/// The configuration is read at startup, and webhook configurations may be applied later.
 #[test]
 fn every_webhook_that_may_be_applied_is_given_our_authority() {
     let config = configured("manifests/configmap.yaml");
@@ -430,7 +440,7 @@ fn every_value_of_the_chart_is_in_its_schema() {
     walk("", &values, &schema);
 }
 
-/// Whether a schema knows the keys of a value, and the value has all that it knows.
+/// Asserts recursively that `value` has exactly the keys that `schema` defines.
 fn walk(path: &str, value: &Value, schema: &Value) {
     let Some(fields) = value.as_object() else {
         return;
@@ -440,14 +450,17 @@ fn walk(path: &str, value: &Value, schema: &Value) {
     };
     assert_eq!(
         schema["additionalProperties"], false,
-        "{path} takes any key"
+        "{path} allows additional properties"
     );
     for (key, value) in fields {
         assert!(known.contains_key(key), "{path}.{key} is not in the schema");
         walk(&format!("{path}.{key}"), value, &known[key]);
     }
     for key in known.keys().filter(|key| *key != "global") {
-        assert!(fields.contains_key(key), "{path}.{key} has no value");
+        assert!(
+            fields.contains_key(key),
+            "{path}.{key} is missing from values.yaml"
+        );
     }
 }
 
@@ -456,7 +469,7 @@ fn no_key_lies_in_the_tree() {
     for folder in ["certs", "manifests", "overlays", "docs", "examples"] {
         for file in sources(folder) {
             let key = ["-----BEGIN ", "PRIVATE KEY"].map(|text| file.text.contains(text));
-            assert!(key != [true, true], "{} holds a key", file.path);
+            assert!(key != [true, true], "{} contains a private key", file.path);
         }
     }
 }

@@ -1,5 +1,6 @@
-//! What the API server is told of us covers all that is read and watched, stands in nobody's way,
-//! and is what lies under `manifests`. `UPDATE=1 cargo test registration` rewrites that.
+//! Checks that the webhook configurations and RBAC rules cover every kind that is read or watched,
+//! cannot block the cluster, and match the files in `manifests`.
+//! `UPDATE=1 cargo test webhook_config` regenerates those files.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -58,14 +59,14 @@ const UNKNOWN: Age = Age {
 fn the_manifests_are_as_generated() {
     for (path, part) in GENERATED {
         let generated = format!(
-            "# Generated; `firebreak manifests` prints the same.\n{}",
+            "# Generated; do not edit. Also printed by `firebreak manifests`.\n{}",
             text(*part).unwrap()
         );
         is_as_generated(path, &generated);
     }
 }
 
-/// Whether a file of the project holds this; `UPDATE=1` writes it.
+/// Asserts that the file at `path` contains `generated`. With `UPDATE=1`, writes it first.
 pub(crate) fn is_as_generated(path: &str, generated: &str) {
     let file = root().join(path);
     if std::env::var_os("UPDATE").is_some() {
@@ -73,19 +74,26 @@ pub(crate) fn is_as_generated(path: &str, generated: &str) {
     }
     let stored = fs::read_to_string(&file).unwrap_or_default();
     let same = stored == generated;
-    assert!(same, "{path} is not as generated; UPDATE=1 rewrites it");
+    assert!(same, "{path} is out of date; regenerate it with UPDATE=1");
 }
 
 #[test]
 fn every_kind_that_is_read_is_put_before_the_webhook() {
     for (group, kind) in fault::kinds() {
         let rows = of_kind(group, kind);
-        assert!(!rows.is_empty(), "{kind} of \"{group}\" has no row");
+        assert!(
+            !rows.is_empty(),
+            "{kind} in group \"{group}\" is not in the resource table"
+        );
         for row in rows {
             let asked = ENTRIES
                 .iter()
                 .any(|entry| entry.guards.contains(&row.guard));
-            assert!(asked, "{} of \"{group}\" is in no entry", row.plural);
+            assert!(
+                asked,
+                "no webhook entry covers {} in group \"{group}\"",
+                row.plural
+            );
         }
     }
 }
@@ -105,7 +113,10 @@ fn every_kind_that_is_watched_may_be_read_and_no_other() {
     let mut needed: BTreeSet<(String, String)> = watched()
         .flat_map(|(group, kind)| {
             let rows = of_kind(group, kind);
-            assert!(!rows.is_empty(), "{kind} of \"{group}\" has no row");
+            assert!(
+                !rows.is_empty(),
+                "{kind} in group \"{group}\" is not in the resource table"
+            );
             rows
         })
         .chain(rules)
@@ -126,7 +137,7 @@ fn each_kind_has_one_row() {
     for row in resources() {
         assert!(
             seen.insert((row.group, row.kind)),
-            "{} is there twice",
+            "duplicate row for {}",
             row.kind
         );
     }
@@ -154,7 +165,7 @@ fn resources_are_called_as_their_definitions_say() {
             seen += 1;
         }
     }
-    assert!(seen > 40, "only {seen} definitions");
+    assert!(seen > 40, "only {seen} CRDs were checked");
 }
 
 #[test]
@@ -168,7 +179,10 @@ fn only_chaos_and_what_judges_it_fails_when_nobody_answers() {
                     .contains(&word(&rule["apiGroups"][0]));
                 let narrow =
                     !webhook["objectSelector"].is_null() || !webhook["matchConditions"].is_null();
-                assert!(!(closed && native) || narrow, "{name} can stop the cluster");
+                assert!(
+                    !(closed && native) || narrow,
+                    "{name} can block the cluster"
+                );
                 assert!(
                     !(closed && rule["operations"] == json!(["UPDATE"])),
                     "{name}"
@@ -178,8 +192,8 @@ fn only_chaos_and_what_judges_it_fails_when_nobody_answers() {
     }
 }
 
-/// AKS adds a selector to every configuration that does not say this: chaos would go unseen in a namespace with the
-/// label `control-plane`.
+/// Without this annotation AKS adds a namespace selector to the configuration, and chaos in a
+/// namespace with the `control-plane` label would bypass the webhook.
 #[test]
 fn no_cluster_leaves_namespaces_out_by_itself() {
     let known = Conditions::Known;
@@ -227,7 +241,10 @@ fn webhooks_ask_for_no_more_than_they_need() {
         }
     }
     let operations = |it: &Entry| it.operations.contains(&"DELETE");
-    assert!(!ENTRIES.iter().any(operations), "stopping depends on us");
+    assert!(
+        !ENTRIES.iter().any(operations),
+        "deleting chaos must not depend on the webhook"
+    );
 }
 
 #[test]
@@ -269,7 +286,7 @@ fn the_webhook_of_backups_is_asked_about_databases_alone_and_stops_none() {
     }
 }
 
-/// A right to secrets without names would be one to all of them.
+/// A rule without `resourceNames` would grant access to all Secrets.
 #[test]
 fn the_secrets_that_may_be_looked_at_are_those_of_the_shipped_defaults() {
     let role = document("manifests/rbac.yaml", "ClusterRole", "firebreak-backups");
@@ -309,7 +326,7 @@ fn nothing_that_a_cluster_lives_by_is_put_before_the_webhook() {
     }
 }
 
-/// Every CustomResourceDefinition below a folder.
+/// Returns all CRDs under a directory, recursively.
 fn definitions(folder: &Path) -> Vec<Value> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -331,7 +348,7 @@ fn definitions(folder: &Path) -> Vec<Value> {
     found
 }
 
-/// The document of this kind and name in a file of the project.
+/// Returns the object with this kind and name from a file of the repository.
 fn document(path: &str, kind: &str, name: &str) -> Value {
     let text = source(path).text;
     let mut documents = yaml::read(&text, yaml::LARGEST)
@@ -349,5 +366,5 @@ pub(crate) fn texts(value: &Value) -> Vec<String> {
 pub(crate) fn word(value: &Value) -> &str {
     value
         .as_str()
-        .unwrap_or_else(|| panic!("{value} is no text"))
+        .unwrap_or_else(|| panic!("{value} is not a string"))
 }

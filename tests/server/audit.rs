@@ -1,5 +1,5 @@
-//! What stands in a cluster, judged again: reports that are written only where something else is said, and go with what
-//! they are about.
+//! Audits of existing objects. Reports are written only when their results change, and are deleted
+//! with their subject.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -24,12 +24,12 @@ use tokio::time::sleep;
 use crate::server::leader::clock;
 use crate::support::fake_api::FakeApi;
 
-/// How often it is judged again.
+/// Audit interval.
 const EVERY: Duration = Duration::from_mins(10);
-/// How soon after policies have changed.
+/// Time within which an audit follows a policy change.
 const SOON: Duration = Duration::from_secs(15);
 
-/// A cluster that tests change.
+/// A `ViewSource` backed by a cluster that tests modify.
 #[derive(Default)]
 struct Seen(Mutex<Cluster>);
 
@@ -76,7 +76,7 @@ fn policy(most: u32) -> Value {
         "metadata": {"name": "production", "uid": "p"}, "spec": {"limits": {"maxPods": most}}})
 }
 
-/// A chaos object that is live, as its tool has left it.
+/// Returns a live chaos object, with the status that its tool sets.
 fn chaos(name: &str, mode: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": name, "namespace": "shop", "uid": format!("uid-{name}")},
@@ -91,7 +91,7 @@ fn database() -> Value {
         "spec": {"crVersion": "1.19.0", "pxc": {"size": 3}}})
 }
 
-/// Three pods, and a policy by which one may be hit.
+/// Returns a cluster with three pods and a policy that allows hitting one.
 fn cluster() -> Arc<Seen> {
     let seen = Seen::default();
     (0..3).for_each(|index| seen.put(pod(index)));
@@ -99,7 +99,7 @@ fn cluster() -> Arc<Seen> {
     Arc::new(seen)
 }
 
-/// Somebody who leads.
+/// A replica that runs the auditor as the leader.
 struct Leading {
     api: FakeApi,
     auditor: Arc<Auditor>,
@@ -141,7 +141,7 @@ fn define(api: &FakeApi, dialect: &Dialect, there: bool) {
 }
 
 impl Leading {
-    /// The report on an object of the shop, in an API.
+    /// Returns the report, in the API `dialect`, on an object in the `shop` namespace.
     fn report(&self, dialect: &Dialect, uid: &str) -> Option<Value> {
         let (of, plural) = (dialect.api_version(), dialect.kinds[0].1);
         let name = name(uid);
@@ -149,7 +149,7 @@ impl Leading {
             .get(&format!("/apis/{of}/namespaces/shop/{plural}/{name}"))
     }
 
-    /// How it ends for an object, by each policy.
+    /// Returns an object's results as `policy: result`.
     fn words(&self, dialect: &Dialect, uid: &str) -> Vec<String> {
         let report = self.report(dialect, uid).unwrap_or_default();
         let results = report["results"].as_array().into_iter().flatten();
@@ -196,7 +196,7 @@ async fn what_stands_is_reported_in_the_first_api_of_reports_that_there_is() {
 async fn a_policy_whose_status_cannot_be_written_keeps_no_other_from_having_one() {
     let (api, seen) = (FakeApi::default(), cluster());
     let place = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
-    // It is in the list, and gone when it is written.
+    // This policy is listed, but no longer exists when its status is written.
     api.put(&place("gone"), Some(policy(1)));
     let mut other = policy(1);
     other["metadata"]["name"] = json!("staging");
@@ -215,7 +215,7 @@ async fn a_policy_whose_status_cannot_be_written_keeps_no_other_from_having_one(
 async fn a_policy_that_cannot_be_read_says_so_and_keeps_no_other_from_having_a_status() {
     let (api, seen) = (FakeApi::default(), cluster());
     let place = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
-    // A later release may know this limit.
+    // A limit that a later release might add.
     let mut later = policy(1);
     later["metadata"]["name"] = json!("later");
     later["spec"]["limits"]["maxMoons"] = json!(1);
@@ -262,7 +262,7 @@ async fn a_report_is_written_when_something_else_is_said_and_only_then() {
     let leading = lead(&api, &seen, "10m");
     sleep(5 * EVERY).await;
     assert_eq!(api.writes().len(), 1);
-    // Two pods where there was one is another figure, and the same verdict.
+    // Raising the limit from one pod to two changes a number, but not the result.
     seen.put(policy(2));
     sleep(SOON).await;
     assert_eq!(api.writes().len(), 1);
@@ -270,7 +270,7 @@ async fn a_report_is_written_when_something_else_is_said_and_only_then() {
     sleep(SOON).await;
     assert_eq!(leading.words(open, "uid-all"), ["production: pass"]);
     assert_eq!(api.writes().len(), 2);
-    // Another leader finds what the last one has written.
+    // A new leader reuses the reports of the previous one.
     drop(leading);
     let leading = lead(&api, &seen, "10m");
     sleep(SOON).await;
@@ -291,7 +291,7 @@ async fn a_report_goes_with_its_object_and_where_nobody_keeps_it_true() {
     seen.remove(chaos("one", "one"));
     sleep(EVERY).await;
     assert_eq!(leading.report(older, "uid-one"), None);
-    // Somebody installs the API that goes before.
+    // Install the preferred report API.
     define(&api, open, true);
     sleep(EVERY).await;
     assert_eq!(leading.report(older, "uid-all"), None);

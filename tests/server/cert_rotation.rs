@@ -1,4 +1,5 @@
-//! Our own certificates on a cluster: made, renewed, and told to the API server before they are used.
+//! Self-signed certificates are created and rotated, and their CA is injected into `caBundle`
+//! before they are served.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -55,7 +56,8 @@ fn decoded(value: &Value) -> String {
     String::from_utf8(bytes.0).unwrap()
 }
 
-/// Two webhooks that lead to us, and one that leads to somebody else.
+/// Returns a configuration with two webhooks that point to firebreak and one that points to another
+/// Service.
 fn configuration(bundle: &str) -> Value {
     let webhook = |name: &str, service: &str| {
         json!({
@@ -90,7 +92,7 @@ fn file(api: &FakeApi, name: &str) -> Option<String> {
     secret["data"].get(name).map(decoded)
 }
 
-/// Whether an API server that trusts this bundle accepts this certificate.
+/// Verifies `certificate` as an API server that trusts `bundle` would.
 fn accepts(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String> {
     let mut roots = RootCertStore::empty();
     for authority in CertificateDer::pem_slice_iter(bundle.as_bytes()) {
@@ -107,7 +109,7 @@ fn accepts(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String
     verified.map(drop).map_err(|error| error.to_string())
 }
 
-/// A leader that keeps everything in order.
+/// Starts the leader's certificate controller.
 fn lead(api: &FakeApi, every: Duration) -> Clock {
     let now = clock(SignedDuration::ZERO);
     tokio::spawn(keep(place(api), TERMS, Arc::clone(&now), every));
@@ -117,7 +119,7 @@ fn lead(api: &FakeApi, every: Duration) -> Clock {
 #[tokio::test(start_paused = true)]
 async fn what_is_missing_is_made_told_and_presented() {
     let api = FakeApi::default();
-    // As a chart leaves it: no certificate, but something that stands for one.
+    // The Helm chart installs a placeholder instead of a certificate.
     api.put(CONFIGURATION, Some(configuration("\n")));
     let live = Arc::new(Live::new(false));
     let now = clock(SignedDuration::ZERO);
@@ -125,7 +127,7 @@ async fn what_is_missing_is_made_told_and_presented() {
     tokio::spawn(following);
     sleep(MINUTE).await;
     let why = live.missing(now()).unwrap();
-    assert_eq!(why, "certificate: Secret \"firebreak-tls\" is not there");
+    assert_eq!(why, "certificate: Secret \"firebreak-tls\" not found");
     lead(&api, MINUTE);
     sleep(MINUTE / 2).await;
     assert_eq!(live.missing(now()), None);
@@ -135,7 +137,11 @@ async fn what_is_missing_is_made_told_and_presented() {
     for index in [0, 2] {
         accepts(&bundle(&api, index), &leaf, now()).unwrap();
     }
-    assert_eq!(bundle(&api, 1), "\n", "it leads to somebody else");
+    assert_eq!(
+        bundle(&api, 1),
+        "\n",
+        "the webhook of another Service must not be changed"
+    );
     let mut expected = configuration("\n");
     let found = api.get(CONFIGURATION).unwrap();
     expected["metadata"]["resourceVersion"] = found["metadata"]["resourceVersion"].clone();
@@ -143,7 +149,7 @@ async fn what_is_missing_is_made_told_and_presented() {
         let bundle = &found["webhooks"][index]["clientConfig"]["caBundle"];
         expected["webhooks"][index]["clientConfig"]["caBundle"] = bundle.clone();
     }
-    assert_eq!(found, expected, "nothing else is touched");
+    assert_eq!(found, expected, "only caBundle may change");
 }
 
 #[tokio::test(start_paused = true)]
@@ -162,8 +168,6 @@ async fn the_webhook_that_adds_something_is_told_too() {
     assert!(told.contains("BEGIN CERTIFICATE"), "{told}");
 }
 
-/// As while pods with certificates in files are replaced one after the other by pods that make their own:
-/// one of the former leads, and goes only when one of the latter is ready.
 #[tokio::test(start_paused = true)]
 async fn a_secret_that_cannot_be_read_for_long_is_told_once_and_the_certificate_stays() {
     let api = FakeApi::default();
@@ -185,6 +189,8 @@ async fn a_secret_that_cannot_be_read_for_long_is_told_once_and_the_certificate_
     assert_eq!(*changes.borrow(), before + 2);
 }
 
+/// Happens during a rolling update from certificate files to self-signed certificates: an old pod
+/// is the leader, and only terminates once a new pod is ready.
 #[tokio::test(start_paused = true)]
 async fn who_waits_for_a_leader_in_vain_makes_what_is_missing() {
     let api = FakeApi::default();
@@ -214,7 +220,7 @@ async fn no_handshake_fails_while_authorities_and_certificates_come_and_go() {
     let api = FakeApi::default();
     api.put(CONFIGURATION, Some(configuration("\n")));
     let now = lead(&api, MINUTE);
-    // A second one that leads as well does no harm.
+    // A second concurrent leader is harmless.
     lead(&api, MINUTE + Duration::from_secs(7));
     sleep(MINUTE).await;
     let (mut leaves, mut authorities) = (Vec::new(), Vec::new());
@@ -222,7 +228,8 @@ async fn no_handshake_fails_while_authorities_and_certificates_come_and_go() {
     for _ in 0..(400 * 60 / 3) {
         sleep(3 * MINUTE).await;
         let leaf = file(&api, "tls.crt").unwrap();
-        // A replica may present what was there three minutes ago, and an API server may trust so.
+        // A replica may still serve the certificate of three minutes ago, and an API server may
+        // still use the bundle of that time.
         let before = leaves.last().cloned().unwrap_or_else(|| leaf.clone());
         let trusted = [bundle(&api, 0), bundles.last().cloned().unwrap()];
         for (bundle, leaf) in trusted.iter().flat_map(|it| [(it, &leaf), (it, &before)]) {
@@ -238,7 +245,7 @@ async fn no_handshake_fails_while_authorities_and_certificates_come_and_go() {
         }
     }
     assert!(leaves.len() >= 26, "{}", leaves.len());
-    // Each authority for itself, and with the one before it.
+    // `ca.crt` takes two values per CA: the CA alone, and together with its predecessor.
     assert!(authorities.len() >= 9, "{}", authorities.len());
     assert!(file(&api, "next-ca.key").is_none());
 }
@@ -294,14 +301,14 @@ async fn a_secret_that_is_deleted_or_spoilt_is_put_back() {
     sleep(2 * MINUTE).await;
     assert_eq!(file(&api, "tls.crt").as_ref(), Some(&leaf));
     let mut spoilt = api.get(SECRET).unwrap();
-    spoilt["data"]["tls.key"] = encoded("no key");
+    spoilt["data"]["tls.key"] = encoded("not a key");
     api.put(SECRET, Some(spoilt));
     sleep(2 * MINUTE).await;
     assert_eq!(file(&api, "tls.crt").as_ref(), Some(&leaf));
     assert!(file(&api, "tls.key").unwrap().contains("PRIVATE KEY"));
 }
 
-/// As when the clock of whoever led was ahead, and is right again.
+/// Happens when the leader's clock was ahead and has been corrected.
 #[tokio::test(start_paused = true)]
 async fn what_is_not_good_yet_is_made_anew() {
     let api = FakeApi::default();

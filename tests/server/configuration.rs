@@ -1,4 +1,4 @@
-//! The settings of `serve`: which goes before which, what is refused, and that the page is current.
+//! Settings of `serve`: precedence, validation, and the generated reference page.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +10,7 @@ use firebreak::config::{
 use crate::support::command::Folder;
 use crate::support::source::{root, source};
 
-/// A configuration of a file, of variables and of flags.
+/// Reads a configuration from a file, environment variables and flags.
 fn read(
     file: &str,
     variables: &[(&str, &str)],
@@ -62,7 +62,7 @@ fn without_settings_it_makes_its_own_certificate_in_its_namespace() {
     assert_eq!(webhooks, ["firebreak"]);
 }
 
-/// The addresses that `docs/install.md` has people set where pods have no others.
+/// `docs/install.md` recommends these addresses for pods that only have IPv6.
 #[test]
 fn it_listens_on_addresses_of_ipv6_where_that_is_said() {
     let config = read("listen: '[::]:9443'\nops: '[::]:9080'\n", &[], &[]).unwrap();
@@ -93,11 +93,11 @@ fn a_list_is_a_list_or_has_commas() {
 fn what_is_not_known_is_refused_with_its_place_and_the_nearest() {
     assert_eq!(
         refused("listen: 0.0.0.0:1\ncertificates:\n  mod: Files\n"),
-        "config.yaml:3:3: \"certificates.mod\" is not a setting; did you mean \"certificates.mode\"?"
+        "config.yaml:3:3: unknown setting \"certificates.mod\"; did you mean \"certificates.mode\"?"
     );
     assert_eq!(
         refused("metrics: on\n"),
-        "config.yaml:1:1: \"metrics\" is not a setting"
+        "config.yaml:1:1: unknown setting \"metrics\""
     );
 }
 
@@ -126,31 +126,28 @@ fn what_a_setting_does_not_accept_is_refused_with_what_it_does() {
         ),
         (
             "accounts: {tools: a}",
-            "config.yaml:1:12: accounts.tools: \"a\", expected a list of texts",
+            "config.yaml:1:12: accounts.tools: \"a\", expected a list of strings",
         ),
         (
             "traces: {endpoint: 'collector:4318'}",
-            "config.yaml:1:10: traces.endpoint: \"collector:4318\", expected an address, such as http://collector:4318",
+            "config.yaml:1:10: traces.endpoint: \"collector:4318\", expected a URL, such as http://collector:4318",
         ),
-        (
-            "drain: 5s",
-            "config.yaml:1:1: \"5s\", expected keys and their values",
-        ),
+        ("drain: 5s", "config.yaml:1:1: \"5s\", expected a mapping"),
         (
             "certificates: {mode: Files, certificate: tls.crt}",
-            "default: certificates.key: \"\", expected the path of a file",
+            "default: certificates.key: \"\", expected a file path",
         ),
         (
             "certificates: {key: tls.key}",
-            "config.yaml:1:16: certificates.key: \"tls.key\", but certificates.mode is \"SelfSigned\", expected Files",
+            "config.yaml:1:16: certificates.key: \"tls.key\" is set, but certificates.mode is \"SelfSigned\", expected Files",
         ),
         (
             "clientNames: [kube-apiserver]",
-            "config.yaml:1:1: clientNames: \"kube-apiserver\", but clientAuthority is \"\", expected a value",
+            "config.yaml:1:1: clientNames: \"kube-apiserver\" is set, but clientCaFile is \"\", expected a value",
         ),
         (
             "a: 1\n---\nb: 2\n",
-            "config.yaml: more than one document, expected one",
+            "config.yaml: expected one YAML document, found several",
         ),
     ];
     for (file, why) in cases {
@@ -220,14 +217,16 @@ fn settings_that_cannot_be_used_end_the_program_before_it_starts() {
     assert_eq!(ended.code, Some(2));
     assert_eq!(
         ended.err,
-        "firebreak: config.yaml:1:1: \"lisen\" is not a setting; did you mean \"listen\"?\n"
+        "firebreak: config.yaml:1:1: unknown setting \"lisen\"; did you mean \"listen\"?\n"
     );
 }
 
 #[test]
 fn the_page_of_settings_is_current() {
     let page = source("docs/configuration.md").text;
-    let (before, _) = page.split_once("\n| key | ").expect("a table");
+    let (before, _) = page
+        .split_once("\n| key | ")
+        .expect("the page should contain the settings table");
     let rows: Vec<String> = SETTINGS.iter().map(row).collect();
     let table = format!(
         "| key | flag | variable | accepts | default | meaning |\n|---|---|---|---|---|---|\n{}\n",
@@ -238,7 +237,10 @@ fn the_page_of_settings_is_current() {
         fs::write(root().join("docs/configuration.md"), &current).unwrap();
         return;
     }
-    assert_eq!(page, current, "UPDATE=1 writes it again");
+    assert_eq!(
+        page, current,
+        "docs/configuration.md is out of date; regenerate it with UPDATE=1"
+    );
 }
 
 fn row(setting: &Setting) -> String {

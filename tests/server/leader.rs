@@ -1,4 +1,4 @@
-//! One leader at a time, whatever the clocks say.
+//! Leader election: there is at most one leader at a time, regardless of clock skew.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -16,21 +16,21 @@ use crate::support::fake_api::FakeApi;
 
 const LEASE: &str = "/apis/coordination.k8s.io/v1/namespaces/firebreak/leases/firebreak";
 
-/// A clock that goes with the time of the test, but is off by this much.
+/// Returns a clock that follows the test's virtual time, offset by `skew`.
 pub(crate) fn clock(off: SignedDuration) -> Clock {
     let (begun, start) = (Instant::now(), "2026-11-21T12:00:00Z".parse::<Timestamp>());
     let start = start.unwrap() + off;
     Arc::new(move || start + begun.elapsed())
 }
 
-/// How many lead now, and how many ever did at once.
+/// Current and peak number of concurrent leaders.
 #[derive(Clone, Default)]
 struct Leading {
     now: Arc<AtomicUsize>,
     most: Arc<AtomicUsize>,
 }
 
-/// Somebody leads while this lives.
+/// Counts as one leader until dropped.
 struct Turn(Leading);
 
 impl Leading {
@@ -57,7 +57,7 @@ struct Replica {
     leading: Leading,
 }
 
-/// A replica that leads when it can; its clock is off by these minutes.
+/// Starts a candidate replica whose clock is skewed by `minutes`.
 fn replica(api: &FakeApi, name: &str, minutes: i64, all: &Leading) -> Replica {
     let (phase, phases) = watch::channel(Phase::Serving);
     let now = clock(SignedDuration::from_mins(minutes));
@@ -82,7 +82,10 @@ fn replica(api: &FakeApi, name: &str, minutes: i64, all: &Leading) -> Replica {
 async fn until(what: impl Fn() -> bool) -> Duration {
     let begun = Instant::now();
     while !what() {
-        assert!(begun.elapsed() < Duration::from_mins(10), "it never came");
+        assert!(
+            begun.elapsed() < Duration::from_mins(10),
+            "timed out waiting for the condition"
+        );
         sleep(Duration::from_millis(100)).await;
     }
     begun.elapsed()
@@ -97,7 +100,7 @@ async fn another_takes_over_when_the_lease_has_run_out_whatever_its_clock_says()
         let second = replica(&api, "second", minutes, &all);
         sleep(Duration::from_mins(5)).await;
         assert_eq!(second.leading.count(), 0, "{minutes}");
-        // It is gone without a word.
+        // The leader crashes without releasing the Lease.
         first.task.abort();
         let took = until(|| second.leading.count() == 1).await;
         assert!(took >= Duration::from_secs(12), "{minutes}: {took:?}");
@@ -144,7 +147,7 @@ async fn a_duty_that_fails_is_begun_again_and_takes_no_other_with_it() {
     let (failures, beginnings) = (Arc::clone(&failed), Arc::clone(&begun));
     let fails: Duty = Box::new(move || {
         let before = failures.fetch_add(1, Ordering::SeqCst);
-        Box::pin(async move { assert!(before > 1000, "on purpose") })
+        Box::pin(async move { assert!(before > 1000, "intentional panic") })
     });
     let goes_on: Duty = Box::new(move || {
         beginnings.fetch_add(1, Ordering::SeqCst);

@@ -1,4 +1,5 @@
-//! The metrics: the page that lists them, and what a review, an injection and a process that serves tell.
+//! Generates the metrics reference page, and looks up values in a metrics exposition for other
+//! tests.
 
 use std::fs;
 
@@ -40,11 +41,11 @@ fn the_page_lists_every_family() {
     }
     assert!(
         source(PAGE).text == written,
-        "{PAGE}: not the table of the source; UPDATE=1 writes it"
+        "{PAGE} is out of date; regenerate it with UPDATE=1"
     );
 }
 
-/// The number on the page in this series, 0 where there is none.
+/// Returns the value of `series` in a metrics exposition, or 0 if it is absent.
 pub(crate) fn counted(page: &str, series: &str) -> f64 {
     let found = page
         .lines()
@@ -58,6 +59,6 @@ fn numbers_are_found_by_their_whole_series() {
     assert_eq!(counted(page, "a_total").to_string(), "5");
     assert_eq!(counted(page, "a_total{x=\"1\"}").to_string(), "2");
     assert_eq!(counted(page, "a_tot").to_string(), "0");
-    // The page of this process holds what other tests have counted.
+    // The metrics are process-wide, so they may include samples from other tests.
     assert!(metrics().page().is_empty() || metrics().page().contains("# HELP firebreak_"));
 }

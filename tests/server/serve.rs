@@ -1,4 +1,4 @@
-//! The process: what one request may take, how it starts, and how it ends without losing any.
+//! The server process: request limits, startup, and graceful shutdown without losing requests.
 
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::net::SocketAddr;
@@ -28,7 +28,7 @@ use crate::support::command::{Folder, program};
 const LONG: Duration = Duration::from_mins(2);
 const SHORT: Duration = Duration::from_millis(50);
 
-/// Routes behind the front, without TLS.
+/// A plain HTTP server with the webhook middleware.
 struct Open {
     address: SocketAddr,
     front: Arc<Front>,
@@ -55,7 +55,7 @@ fn open_with(routes: Router, places: usize, bounds: Bounds) -> Open {
     }
 }
 
-/// Writes this, and reads until the other side ends.
+/// Sends a raw request and reads until the server closes the connection.
 async fn talk(address: SocketAddr, text: &str) -> String {
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(text.as_bytes()).await.unwrap();
@@ -64,7 +64,7 @@ async fn talk(address: SocketAddr, text: &str) -> String {
     answer
 }
 
-/// Posts an empty body, and reads the answer.
+/// Posts an empty body and returns the response.
 async fn ask(address: SocketAddr, path: &str) -> String {
     let head = "HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
     talk(address, &format!("POST {path} {head}")).await
@@ -76,7 +76,7 @@ async fn an_answer_that_would_be_late_says_so_in_time() {
     let open = open(routes, 10);
     let answer = ask(open.address, "/?timeout=60ms").await;
     assert!(answer.starts_with("HTTP/1.1 500 "), "{answer}");
-    let why = "firebreak: no verdict within the 60ms that the API server waits\n";
+    let why = "firebreak: no verdict within the webhook timeout of 60ms\n";
     assert!(answer.ends_with(why), "{answer}");
     assert_eq!(open.front.refusals.late.load(Ordering::Relaxed), 1);
     let late = "firebreak_admission_unanswered_total{reason=\"Late\"}";
@@ -117,7 +117,7 @@ async fn one_address_cannot_have_all_connections() {
     let mut first = TcpStream::connect(address).await.unwrap();
     let _second = TcpStream::connect(address).await.unwrap();
     let mut third = TcpStream::connect(address).await.unwrap();
-    // It is closed before anything was asked.
+    // The third connection is closed before it sends a request.
     let read = timeout(LONG, third.read(&mut [0; 8])).await.unwrap();
     assert_eq!(read.unwrap(), 0);
     let head = "POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
@@ -164,7 +164,7 @@ async fn beyond_so_many_bytes_at_a_time_bodies_wait_for_each_other() {
     });
     let large: Vec<_> = large.collect();
     begun.acquire_many(3).await.unwrap().forget();
-    // One that does not say how long it is may be as long.
+    // A body of unknown length counts as one of maximum size.
     let unsaid = "POST /?timeout=60ms HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\
         transfer-encoding: chunked\r\n\r\n0\r\n\r\n";
     let answer = talk(address, unsaid).await;
@@ -200,12 +200,12 @@ async fn beyond_so_many_at_a_time_others_are_asked_to_come_again() {
 
 #[tokio::test]
 async fn a_failure_ends_its_request_alone() {
-    let fail = async || -> &'static str { panic!("on purpose") };
+    let fail = async || -> &'static str { panic!("intentional panic") };
     let routes = Router::new().route("/fail", post(fail));
     let open = open(routes.route("/", post(async || "answered")), 10);
     let answer = ask(open.address, "/fail").await;
     assert!(answer.starts_with("HTTP/1.1 500 "), "{answer}");
-    assert!(!answer.contains("on purpose"), "{answer}");
+    assert!(!answer.contains("intentional panic"), "{answer}");
     assert!(ask(open.address, "/").await.ends_with("answered"));
     assert_eq!(open.front.refusals.panics.load(Ordering::Relaxed), 1);
 }
@@ -228,7 +228,7 @@ async fn what_is_under_way_is_finished_and_nothing_is_begun() {
     let head = "POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 0\r\n\r\n";
     let answer = talk(address, head).await;
     assert!(answer.contains("connection: close\r\n"), "{answer}");
-    // Connected before the end, and asking after it.
+    // This client connects before the listener closes, and sends its request afterwards.
     let mut idle = TcpStream::connect(address).await.unwrap();
     open.phase.send_replace(Phase::Closing);
     idle.write_all(head.as_bytes()).await.unwrap();
@@ -241,7 +241,7 @@ async fn what_is_under_way_is_finished_and_nothing_is_begun() {
     assert!(TcpStream::connect(address).await.is_err());
 }
 
-/// An API server that is away.
+/// Kubeconfig for an unreachable API server.
 const NOWHERE: &str = "\
 apiVersion: v1
 kind: Config
@@ -251,18 +251,19 @@ clusters: [{name: nowhere, cluster: {server: 'https://127.0.0.1:1'}}]
 users: [{name: nobody, user: {token: none}}]
 ";
 
-/// The program, serving; it is killed with the value.
+/// A `firebreak serve` process, killed on drop.
 struct Serving {
     child: Child,
     log: BufReader<std::process::ChildStderr>,
     addresses: [SocketAddr; 2],
     read: String,
-    /// What was read while something else was waited for: lines come in no certain order.
+    /// Log lines that were read while waiting for another one, since their order is not
+    /// deterministic.
     passed: Vec<Value>,
 }
 
 impl Serving {
-    /// Starts it on free ports, with this folder's `tls.crt` and `tls.key`.
+    /// Starts the server on free ports, with `tls.crt` and `tls.key` from `dir`.
     fn start(folder: &Folder, arguments: &[&str]) -> Self {
         folder.add("kubeconfig", NOWHERE);
         let fixed = [
@@ -287,13 +288,13 @@ impl Serving {
             read: String::new(),
             passed: Vec::new(),
         };
-        let line = serving.line("listening");
+        let line = serving.line("listening for webhook and ops requests");
         serving.addresses =
             ["webhook", "ops"].map(|name| line[name].as_str().unwrap().parse().unwrap());
         serving
     }
 
-    /// The first line of the log with this message that was not asked for yet; waits until it is there.
+    /// Waits for and returns the first log line with this message that has not been returned yet.
     fn line(&mut self, message: &str) -> Value {
         let mut passed = self.passed.iter();
         if let Some(at) = passed.position(|line| line["message"] == message) {
@@ -318,7 +319,7 @@ impl Serving {
         assert!(sent.success());
     }
 
-    /// How it ended, and everything that it logged.
+    /// Waits for the process to exit, and returns its exit code and complete log.
     fn end(mut self) -> (Option<i32>, String) {
         self.log.read_to_string(&mut self.read).unwrap();
         let code = self.child.wait().unwrap().code();
@@ -345,7 +346,7 @@ async fn probe(address: SocketAddr, path: &str) -> String {
     .await
 }
 
-/// The creation of a chaos object.
+/// Returns an AdmissionReview for the creation of a chaos object.
 fn review() -> String {
     let object = r#"{"apiVersion":"chaos-mesh.org/v1alpha1","kind":"PodChaos","metadata":{"name":"a","namespace":"n"},"spec":{"action":"pod-kill","mode":"one","selector":{}}}"#;
     format!(
@@ -358,7 +359,7 @@ async fn no_request_is_lost_when_it_ends() {
     let authority = Authority::new("test");
     let folder = folder(&authority.issue("localhost"));
     let mut serving = Serving::start(&folder, &["--drain-delay=15s", "--drain-timeout=30s"]);
-    serving.line("certificate read");
+    serving.line("loaded serving certificate");
     let [webhook, ops] = serving.addresses;
     let (gone, answered) = (
         Arc::new(AtomicBool::new(false)),
@@ -391,11 +392,12 @@ async fn no_request_is_lost_when_it_ends() {
         .unwrap();
     assert_eq!(status, StatusCode::OK);
     serving.signal("-TERM");
-    serving.line("ending");
+    serving.line("shutting down server");
     let ready = probe(ops, "/readyz").await;
     assert!(ready.starts_with("HTTP/1.1 503 "), "{ready}");
-    assert!(ready.contains("- it is ending\n"), "{ready}");
-    // The endpoint is taken away, and callers go elsewhere while new ones are still accepted.
+    assert!(ready.contains("- shutting down\n"), "{ready}");
+    // The endpoint is removed and clients move to other replicas, while new connections are still
+    // accepted.
     let before = answered.load(Ordering::Relaxed);
     let enough = async {
         while answered.load(Ordering::Relaxed) < before + 20 {
@@ -409,14 +411,17 @@ async fn no_request_is_lost_when_it_ends() {
     }
     let (code, log) = serving.end();
     assert_eq!(code, Some(0), "{log}");
-    assert!(log.contains("\"message\":\"ended\""), "{log}");
+    assert!(
+        log.contains("\"message\":\"server shutdown complete\""),
+        "{log}"
+    );
 }
 
 #[tokio::test]
 async fn it_lives_without_a_certificate_and_says_what_is_missing() {
     let folder = Folder::with(&[]);
     let mut serving = Serving::start(&folder, &[]);
-    serving.line("file is of no use");
+    serving.line("failed to load certificate file");
     let [_, ops] = serving.addresses;
     assert!(probe(ops, "/healthz").await.starts_with("HTTP/1.1 200 "));
     let ready = probe(ops, "/readyz").await;
@@ -433,7 +438,7 @@ async fn its_metrics_tell_of_itself_and_of_what_it_has_answered() {
     let authority = Authority::new("test");
     let folder = folder(&authority.issue("localhost"));
     let mut serving = Serving::start(&folder, &[]);
-    serving.line("certificate read");
+    serving.line("loaded serving certificate");
     let [webhook, ops] = serving.addresses;
     let caller = Caller::of(&authority.pem());
     let posted = caller.post(webhook, "/validate", review()).await.unwrap();
@@ -478,7 +483,7 @@ fn a_port_that_is_taken_ends_it_with_the_reason() {
     ];
     let ended = Folder::with(&[("kubeconfig", NOWHERE)]).run(&arguments);
     assert_eq!(ended.code, Some(2));
-    let why = format!("firebreak: listen: cannot listen on {address}: ");
+    let why = format!("firebreak: listen: failed to listen on {address}: ");
     assert!(ended.err.starts_with(&why), "{}", ended.err);
 }
 
@@ -487,12 +492,12 @@ fn a_second_signal_ends_it_at_once() {
     let folder = Folder::with(&[]);
     let mut serving = Serving::start(&folder, &["--drain-delay=1h"]);
     serving.signal("-TERM");
-    serving.line("ending");
+    serving.line("shutting down server");
     serving.signal("-INT");
     let mut rest = String::new();
     serving.log.read_to_string(&mut rest).unwrap();
     assert!(
-        rest.contains("ended at once by a second signal (SIGINT)"),
+        rest.contains("shutdown aborted by a second signal (SIGINT)"),
         "{rest}"
     );
     assert_eq!(serving.child.wait().unwrap().code(), Some(2));
@@ -504,11 +509,11 @@ async fn a_verdict_is_one_line_without_the_object_and_keys_are_never_logged() {
     let issued = authority.issue("localhost");
     let folder = folder(&issued);
     let mut serving = Serving::start(&folder, &["--log-level=trace", "--drain-delay=0s"]);
-    serving.line("certificate read");
+    serving.line("loaded serving certificate");
     let [webhook, _] = serving.addresses;
     let caller = Caller::of(&authority.pem());
     caller.post(webhook, "/validate", review()).await.unwrap();
-    let line = serving.line("verdict");
+    let line = serving.line("returned verdict for admission request");
     let expected = [
         ("uid", "a-uid"),
         ("kind", "PodChaos"),
@@ -524,9 +529,9 @@ async fn a_verdict_is_one_line_without_the_object_and_keys_are_never_logged() {
     }
     assert_eq!(line["dry_run"], false);
     assert!(line["microseconds"].is_u64(), "{line}");
-    // A key where the certificate should be is refused, and not quoted.
+    // A private key in the certificate file is rejected without being logged.
     folder.add("tls.crt", &issued.key);
-    serving.line("file is of no use");
+    serving.line("failed to load certificate file");
     serving.signal("-TERM");
     let (code, log) = serving.end();
     assert_eq!(code, Some(0));

@@ -1,4 +1,5 @@
-//! Handshakes: what is offered, which certificate is presented while files change, who is let in.
+//! TLS handshakes: supported protocols and cipher suites, certificate reloading, and client
+//! authentication.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -22,7 +23,7 @@ use crate::support::caller::{Authority, Caller, Issued};
 use crate::support::command::Folder;
 use crate::webhook::validating::guard;
 
-/// Long enough for anything on loopback; a test that waits so long has failed.
+/// Long enough for any operation on loopback; reaching it means that the test has failed.
 const LONG: Duration = Duration::from_secs(20);
 const SOON: Duration = Duration::from_millis(5);
 
@@ -35,7 +36,8 @@ fn pair(issued: &Issued) -> Result<Pair, Unusable> {
     Pair::read(issued.certificate.as_bytes(), issued.key.as_bytes(), now)
 }
 
-/// The webhook with this certificate and these names, for as long as the sender is kept.
+/// Serves the webhook with this certificate and these allowed client names, until the sender is
+/// dropped.
 pub(crate) fn listen(live: &Arc<Live>, names: &[&str]) -> (SocketAddr, watch::Sender<Phase>) {
     let tls = Some(Arc::clone(live));
     let listener = Listener::bind("127.0.0.1:0", tls, Bounds::default()).unwrap();
@@ -48,7 +50,7 @@ pub(crate) fn listen(live: &Arc<Live>, names: &[&str]) -> (SocketAddr, watch::Se
     (address, phase)
 }
 
-/// A certificate that is good, presented.
+/// Returns a `ServingCert` loaded with a valid certificate.
 fn presented(authority: &Authority) -> Arc<Live> {
     let live = Live::new(false);
     live.present(pair(&authority.issue("localhost"))).unwrap();
@@ -65,7 +67,7 @@ async fn both_versions_of_http_are_spoken() {
     ] {
         let (status, body) = caller.post(address, "/validate", "{").await.unwrap();
         assert_eq!(status, StatusCode::BAD_REQUEST);
-        assert!(body.starts_with("the body is no JSON"), "{body}");
+        assert!(body.starts_with("request body is not valid JSON"), "{body}");
     }
 }
 
@@ -74,7 +76,7 @@ async fn every_suite_that_encrypts_and_authenticates_at_once_is_offered() {
     let authority = Authority::new("test");
     let (address, _phase) = listen(&presented(&authority), &[]);
     let suites = Caller::of(&authority.pem()).suites();
-    // Those of TLS 1.2 with a key of RSA are not for our certificate, which is of elliptic curves.
+    // The TLS 1.2 RSA suites do not apply, because the certificate has an elliptic-curve key.
     let suites: Vec<_> = suites.iter().filter(|it| !it.contains("_RSA_")).collect();
     assert_eq!(suites.len(), 6, "{suites:?}");
     for suite in suites {
@@ -84,8 +86,8 @@ async fn every_suite_that_encrypts_and_authenticates_at_once_is_offered() {
     }
 }
 
-/// What is answered to a first message of TLS in this version with this suite: the type of the
-/// record, and its last byte, which is the description where it is an alert.
+/// Sends a ClientHello with this version and cipher suite. Returns the type of the response record
+/// and its seventh byte, which for an alert is the description.
 async fn hello(address: SocketAddr, version: [u8; 2], suite: [u8; 2]) -> (u8, u8) {
     let mut body = version.to_vec();
     body.extend([7; 32]);
@@ -121,7 +123,7 @@ async fn what_is_weaker_is_refused() {
     let (tls_1_1, tls_1_2) = ([3, 2], [3, 3]);
     let (gcm, cbc) = ([0xc0, 0x2b], [0xc0, 0x23]);
     let (kind, _) = hello(address, tls_1_2, gcm).await;
-    assert_eq!(kind, HANDSHAKE, "this message is well made");
+    assert_eq!(kind, HANDSHAKE, "the ClientHello must be well-formed");
     let refused = [
         (tls_1_2, cbc, "ECDHE-ECDSA-AES128-SHA256"),
         (
@@ -196,18 +198,22 @@ async fn what_is_no_pair_is_kept_away() {
     let half = |text: &str| text[..text.len() / 2].to_owned();
     let expired = authority.issue_until("localhost", "2020-01-01T00:00:00Z".parse().unwrap());
     let wrong = [
-        ("", good.key.as_str(), "no certificate in PEM"),
+        ("", good.key.as_str(), "no certificate found in PEM data"),
         (
             &half(&good.certificate),
             &good.key,
-            "a certificate that cannot be read",
+            "failed to parse certificate",
         ),
-        (&good.certificate, "", "no private key in PEM"),
-        (&good.certificate, &half(&good.key), "no private key in PEM"),
+        (&good.certificate, "", "no private key found in PEM data"),
+        (
+            &good.certificate,
+            &half(&good.key),
+            "no private key found in PEM data",
+        ),
         (
             &good.certificate,
             &other.key,
-            "the key does not belong to the certificate",
+            "the private key does not match the certificate",
         ),
         (
             &expired.certificate,
@@ -229,10 +235,13 @@ async fn without_a_certificate_it_says_what_is_missing() {
     let authority = Authority::new("test");
     let live = Arc::new(Live::new(false));
     let now = Timestamp::now();
-    assert_eq!(live.missing(now).unwrap(), "no certificate yet");
+    assert_eq!(
+        live.missing(now).unwrap(),
+        "no serving certificate loaded yet"
+    );
     live.present(Err(Unusable::NoKey)).unwrap_err();
     let why = live.missing(now).unwrap();
-    assert_eq!(why, "certificate: no private key in PEM");
+    assert_eq!(why, "certificate: no private key found in PEM data");
     let (address, _phase) = listen(&live, &[]);
     let caller = Caller::of(&authority.pem());
     assert!(caller.connect(address).await.is_err());
@@ -248,7 +257,10 @@ async fn who_calls_has_to_show_a_certificate_where_it_is_asked_for() {
     let (authority, clients) = (Authority::new("server"), Authority::new("clients"));
     let live = Arc::new(Live::new(true));
     live.present(pair(&authority.issue("localhost"))).unwrap();
-    assert!(live.missing(Timestamp::now()).is_some(), "nobody is known");
+    assert!(
+        live.missing(Timestamp::now()).is_some(),
+        "the client CA is not loaded yet"
+    );
     live.ask(Callers::read(clients.pem().as_bytes())).unwrap();
     let (address, _phase) = listen(&live, &["kube-apiserver"]);
     let post = async |shows: Option<Issued>| {
@@ -271,7 +283,7 @@ async fn who_calls_has_to_show_a_certificate_where_it_is_asked_for() {
     assert_eq!(status, StatusCode::FORBIDDEN);
     assert_eq!(
         body,
-        "firebreak: the caller's certificate has none of clientNames\n"
+        "firebreak: the client certificate matches no name in clientNames\n"
     );
     let (status, _) = post(Some(clients.issue("kube-apiserver"))).await.unwrap();
     assert_eq!(status, StatusCode::BAD_REQUEST);
@@ -288,7 +300,7 @@ async fn the_authority_of_callers_is_read_again_when_its_file_changes() {
     tokio::spawn(files::follow_callers(Arc::clone(&live), path, SOON));
     changes.wait_for(|count| *count > 1).await.unwrap();
     let why = live.missing(Timestamp::now()).unwrap();
-    assert_eq!(why, "clientAuthority: no certificate in PEM");
+    assert_eq!(why, "clientCaFile: no certificate found in PEM data");
     folder.add("ca.crt", &clients.pem());
     changes.wait_for(|_| live.facts().is_some()).await.unwrap();
     let (address, _phase) = listen(&live, &[]);
@@ -305,7 +317,7 @@ fn no_key_is_shown() {
     let pair = pair(&issued).unwrap();
     let live = Live::new(false);
     let shown = format!("{pair:?} {:?}", live.present(Ok(pair.clone())));
-    assert!(shown.starts_with("Pair { facts: Facts {"), "{shown}");
+    assert!(shown.starts_with("CertPair { facts: CertInfo {"), "{shown}");
     let secret = issued.key.lines().nth(1).unwrap();
     assert!(!shown.contains(&secret[..16]), "{shown}");
 }

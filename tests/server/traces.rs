@@ -1,4 +1,5 @@
-//! Spans: a collector on loopback gets that of a review, below whoever asked for it, and a run as one trace.
+//! Trace export to a collector on loopback: a review is a child of the caller's span, and a run is
+//! a single trace.
 
 use std::time::Duration;
 
@@ -22,12 +23,12 @@ use crate::webhook::validating::guard;
 
 const LONG: Duration = Duration::from_mins(2);
 
-/// Whoever asks, as the W3C writes it, and its two numbers.
+/// A W3C `traceparent` header, and its trace and span IDs.
 const ASKER: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 const TRACE: &str = "0af7651916cd43dd8448eb211c80319c";
 const SPAN: &str = "b7ad6b7169203331";
 
-/// A run, by its uid.
+/// UID of a run.
 const RUN: &str = "6a1f3c52-0d4e-4b7a-9c1d-2e5f60718293";
 
 type Spans = mpsc::UnboundedSender<Value>;
@@ -38,13 +39,13 @@ async fn take(State(spans): State<Spans>, body: Bytes) -> &'static str {
     let service = &all["resource"]["attributes"][0];
     assert_eq!(service["value"]["stringValue"], "firebreak");
     for span in all["scopeSpans"][0]["spans"].as_array().unwrap() {
-        // The test may have seen enough.
+        // The test may have dropped the receiver.
         let _ = spans.send(span.clone());
     }
     "{}"
 }
 
-/// Where a collector listens, and what it gets.
+/// Starts a collector, and returns its endpoint and the spans that it receives.
 fn collector() -> (String, mpsc::UnboundedReceiver<Value>) {
     let (sender, spans) = mpsc::unbounded_channel();
     let routes = axum::Router::new().route("/v1/traces", post(take));
@@ -70,7 +71,7 @@ fn review() -> Value {
         "object": object}})
 }
 
-/// What a span says of something.
+/// Returns a string attribute of a span.
 fn said<'s>(span: &'s Value, key: &str) -> &'s str {
     let mut all = span["attributes"].as_array().unwrap().iter();
     let found = all.find(|it| it["key"] == key);
@@ -78,7 +79,7 @@ fn said<'s>(span: &'s Value, key: &str) -> &'s str {
     found["value"]["stringValue"].as_str().unwrap()
 }
 
-/// A run that goes from one phase to the next and is over.
+/// Exports the phase transitions of a run from `Pending` to `Closed`.
 fn tell_run() {
     let status = |value: Value| -> ExperimentRunStatus { serde_json::from_value(value).unwrap() };
     let made: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
@@ -108,9 +109,11 @@ async fn a_collector_gets_a_review_below_whoever_asked_and_a_run_as_one_trace() 
     tell_run();
     let whole = RUN.replace('-', "");
     let mut own = Vec::new();
-    // Other tests of this process have reviews too.
+    // Other tests in this process also export spans of reviews.
     while own.len() < 4 {
-        let span = timeout(LONG, spans.recv()).await.expect("a span in time");
+        let span = timeout(LONG, spans.recv())
+            .await
+            .expect("timed out waiting for a span");
         let span = span.unwrap();
         if span["traceId"] == TRACE || span["traceId"] == whole {
             own.push(span);

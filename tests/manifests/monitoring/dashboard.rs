@@ -1,4 +1,5 @@
-//! The dashboard: it is generated, and a real Prometheus answers every query of it, of the alerts and of the pages.
+//! Generates the Grafana dashboard, and runs every query of the dashboard, the alerts and the
+//! documentation against a real Prometheus.
 
 use std::sync::Arc;
 use std::thread::sleep;
@@ -25,12 +26,13 @@ use crate::support::source::{source, sources};
 const TABLE: &str = "tests/manifests/monitoring/dashboard.yaml";
 const DASHBOARD: &str = "manifests/monitoring/dashboard.json";
 
-/// How wide a dashboard is.
+/// Width of the dashboard, in grid columns.
 const WIDE: u64 = 24;
-/// How high a panel is.
+/// Height of a panel, in grid rows.
 const HIGH: u64 = 8;
 
-/// What stands for the choices of whoever looks.
+/// Placeholders in the panel table, and the label matchers on dashboard variables that replace
+/// them.
 const CHOICES: [(&str, &str); 2] = [
     (
         "{OF",
@@ -66,7 +68,7 @@ fn target(query: &Value, at: usize, view: &str) -> Value {
     })
 }
 
-/// What a view is called, and how it is drawn.
+/// Returns the Grafana panel type, custom field config and options for a view.
 fn drawn(view: &str) -> (&'static str, Value, Value) {
     let list = json!({"legend": {"displayMode": "list", "placement": "bottom", "showLegend": true},
         "tooltip": {"mode": "multi", "sort": "desc"}});
@@ -98,7 +100,7 @@ fn drawn(view: &str) -> (&'static str, Value, Value) {
             json!({}),
             json!({"showHeader": true, "cellHeight": "sm"}),
         ),
-        other => panic!("{other:?} is no view"),
+        other => panic!("unknown view {other:?}"),
     }
 }
 
@@ -107,7 +109,7 @@ fn panel(it: &Value, id: u64, (x, y): (u64, u64)) -> Value {
     let (kind, custom, options) = drawn(view);
     let queries = it["queries"].as_array().unwrap().iter().enumerate();
     let targets = queries.map(|(at, query)| target(query, at, view));
-    // In a table only the answer itself has a unit, and the time of the question says nothing.
+    // In a table only the value column has a unit, and the query time is irrelevant.
     let unit = it["unit"].as_str().unwrap_or("short");
     let overrides = if view == "table" {
         json!([{"matcher": {"id": "byName", "options": "Value"},
@@ -134,7 +136,7 @@ fn panel(it: &Value, id: u64, (x, y): (u64, u64)) -> Value {
     })
 }
 
-/// From which number on it is bad (`limit`), or good (`least`).
+/// Returns the thresholds of a panel: red from `limit` up, or green from `least` up.
 fn steps(panel: &Value) -> Value {
     let from = |first: &str, (second, value): (&str, &Value)| json!([{"color": first, "value": null}, {"color": second, "value": value}]);
     match (&panel["limit"], &panel["least"]) {
@@ -148,7 +150,7 @@ fn width(panel: &Value) -> u64 {
     panel["width"].as_u64().unwrap_or(WIDE / 2)
 }
 
-/// The rows with their panels, one behind the other.
+/// Lays out the rows and their panels in order.
 fn panels() -> Vec<Value> {
     let (mut all, mut y) = (Vec::new(), 0);
     for row in document(TABLE).as_array().unwrap() {
@@ -180,7 +182,7 @@ fn variable(name: &str, title: &str, query: &str) -> Value {
         "current": {"selected": true, "text": ["All"], "value": ["$__all"]}})
 }
 
-/// When a fault is in effect, across all panels.
+/// Returns an annotation that marks a run phase across all panels.
 fn annotation(name: &str, color: &str, phase: &str) -> Value {
     let expr = format!(
         "max by (experiment, database, fault, run) (firebreak_run_phase{{OF, phase=\"{phase}\"}}) == 1"
@@ -196,7 +198,7 @@ fn the_dashboard_is_as_generated() {
     let dashboard = json!({
         "uid": "firebreak",
         "title": "firebreak",
-        "description": "Experiments on databases: what runs, what it does, and how they recover.",
+        "description": "Chaos experiments on databases: current runs, their impact, and recovery.",
         "tags": ["firebreak", "chaos"],
         "schemaVersion": 39,
         "editable": true,
@@ -204,8 +206,8 @@ fn the_dashboard_is_as_generated() {
         "refresh": "15s",
         "time": {"from": "now-6h", "to": "now"},
         "annotations": {"list": [
-            annotation("in effect", "red", "Active"),
-            annotation("ending", "orange", "Reverting"),
+            annotation("fault active", "red", "Active"),
+            annotation("reverting", "orange", "Reverting"),
             annotation("recovering", "blue", "Verifying"),
         ]},
         "templating": {"list": [
@@ -220,14 +222,14 @@ fn the_dashboard_is_as_generated() {
     is_as_generated(DASHBOARD, &text);
 }
 
-/// A query, where it stands, and whether it has to have an answer.
+/// A PromQL query, its location, and whether it must return data.
 struct Asked {
     place: String,
     query: String,
     answered: bool,
 }
 
-/// Every query of the dashboard as it is in the file, with its choices made.
+/// Returns all queries of the stored dashboard, with variables expanded.
 fn of_dashboard() -> Vec<Asked> {
     let dashboard: Value = serde_json::from_str(&source(DASHBOARD).text).unwrap();
     let table = document(TABLE);
@@ -242,7 +244,7 @@ fn of_dashboard() -> Vec<Asked> {
         let title = text(panel, "title");
         for target in panel["targets"].as_array().into_iter().flatten() {
             all.push(Asked {
-                place: format!("the panel {title:?}"),
+                place: format!("panel {title:?}"),
                 query: made(text(target, "expr")),
                 answered: !quiet.contains(&title),
             });
@@ -250,15 +252,15 @@ fn of_dashboard() -> Vec<Asked> {
     }
     for annotation in dashboard["annotations"]["list"].as_array().unwrap() {
         all.push(Asked {
-            place: format!("the annotation {}", annotation["name"]),
+            place: format!("annotation {}", annotation["name"]),
             query: made(text(annotation, "expr")),
-            answered: annotation["name"] == "in effect",
+            answered: annotation["name"] == "fault active",
         });
     }
     all
 }
 
-/// A query as Grafana asks it when everything is chosen.
+/// Expands variables as Grafana does when "All" is selected.
 fn made(expr: &str) -> String {
     let made = [
         ("$__rate_interval", "1m"),
@@ -274,7 +276,7 @@ fn made(expr: &str) -> String {
     query
 }
 
-/// Every query of the rules.
+/// Returns the queries of all alerting and recording rules.
 fn of_rules() -> Vec<Asked> {
     let files = ["rules.yaml", "former-names.yaml"];
     let rules = files.map(|it| rules_of(&format!("manifests/monitoring/{it}")));
@@ -289,7 +291,8 @@ fn of_rules() -> Vec<Asked> {
     rules.collect()
 }
 
-/// Every query that a page shows. Words in capitals stand for names of whoever reads it.
+/// Returns all PromQL queries in `docs`. Upper-case words are placeholders for the reader's own
+/// names.
 fn of_pages() -> Vec<Asked> {
     let mut all = Vec::new();
     for page in sources("docs") {
@@ -306,7 +309,8 @@ fn of_pages() -> Vec<Asked> {
     all
 }
 
-/// What no experiment tells, a first time or once more.
+/// Records a sample for each metric that does not belong to an experiment. Can be called
+/// repeatedly.
 fn tell_others(metrics: &Metrics) {
     let of_others =
         |row: &Row| row.kind != Kind::ByLeader && row.labels.first() != Some(&"namespace");
@@ -321,7 +325,7 @@ fn tell_others(metrics: &Metrics) {
     }
 }
 
-/// Runs of two experiments, one that passes and one that is aborted, and one that is open.
+/// Records the runs of two experiments: one passed, one aborted, and one still open.
 fn tell_runs(metrics: &Metrics) {
     let passes = follow(
         &mut World::new(Fault::Kill, BackupWord::Never),
@@ -356,11 +360,11 @@ fn tell_runs(metrics: &Metrics) {
     metrics.tell(&stands());
 }
 
-/// How everything stands while a run is open.
+/// Returns the gauge values while a run is open.
 fn stands() -> Vec<Sample> {
     let now = Timestamp::now();
     let spec: ExperimentRunSpec = serde_json::from_value(json!({"experiment": "pod-kill",
-        "frozen": {"hypothesis": "it holds", "database": {"kind": "Cluster", "name": "pg"},
+        "frozen": {"hypothesis": "the database stays available", "database": {"kind": "Cluster", "name": "pg"},
             "native": {"podDelete": {}}}}))
     .unwrap();
     let status = |value: Value| -> ExperimentRunStatus { serde_json::from_value(value).unwrap() };
@@ -429,7 +433,7 @@ fn a_real_prometheus_answers_every_query_of_the_dashboard_the_alerts_and_the_pag
     for (name, fault) in [("pod-kill", "PodKill"), ("delay", "NetworkDelay")] {
         metrics.tell(&zero_init::of(&whose(name, fault)));
     }
-    // What is counted later is an increase once nothing was read before.
+    // A counter only shows an increase if it was scraped at zero first.
     prometheus.until("count_over_time(firebreak_leader[1m]) > 1");
     tell_others(&metrics);
     tell_runs(&metrics);
@@ -437,7 +441,7 @@ fn a_real_prometheus_answers_every_query_of_the_dashboard_the_alerts_and_the_pag
     let all = [of_dashboard(), of_rules(), of_pages()];
     assert!(all.iter().all(|it| it.len() > 10));
     let mut wrong = unanswered(&prometheus, &all);
-    // On a busy machine it may read the page too late, and for a moment there is no data.
+    // On a busy machine a scrape can be late, which briefly leaves no data.
     for _ in 0..20 {
         if wrong.is_empty() {
             break;
@@ -453,12 +457,14 @@ fn a_real_prometheus_answers_every_query_of_the_dashboard_the_alerts_and_the_pag
     assert_eq!(ill.count(), 0);
 }
 
-/// The queries that get no answer although they should, and why.
+/// Returns a message for each query that fails or lacks the expected data.
 fn unanswered(prometheus: &Prometheus, all: &[Vec<Asked>]) -> Vec<String> {
     let each = all.iter().flatten().filter_map(|it| {
         let why = match prometheus.ask(&it.query) {
             Ok(found) if found.is_empty() && it.answered => "no data".to_owned(),
-            Ok(found) if it.answered && found.iter().all(is_no_number) => "no number".to_owned(),
+            Ok(found) if it.answered && found.iter().all(is_no_number) => {
+                "all values are NaN".to_owned()
+            }
             Ok(_) => return None,
             Err(why) => why,
         };
@@ -493,7 +499,7 @@ fn every_series_that_is_asked_for_is_told() {
             let endings = ["_bucket", "_sum", "_count"];
             let whole = endings.iter().find_map(|end| word.strip_suffix(end));
             let there = known.contains(&word) || whole.is_some_and(|it| known.contains(&it));
-            assert!(there, "{}: {word} is not told", it.place);
+            assert!(there, "{}: metric {word} is not exported", it.place);
         }
     }
 }

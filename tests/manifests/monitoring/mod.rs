@@ -1,8 +1,8 @@
-//! Alerts, the pages that say what to do about them, and the dashboard: each holds the others to their word, and a real
-//! Prometheus holds them to the metrics that are told.
+//! Checks the alerts, their runbooks and the dashboard against each other, and against the exported
+//! metrics in a real Prometheus.
 //!
-//! `promtool` and `prometheus` are those of the system. Where they are not installed tests say so; where `CI` is set that
-//! is a failure.
+//! The tests use the system's `promtool` and `prometheus`. If those are not installed, the tests
+//! print that they were skipped, or fail if `CI` is set.
 
 mod dashboard;
 mod prometheus;
@@ -15,8 +15,9 @@ use serde_json::Value;
 
 use crate::support::source::source;
 
-/// A program of Debian's package `prometheus`; none where it is not installed, which is said aloud.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+/// Finds a binary of Debian's `prometheus` package. If it is not installed, prints a notice and
+/// returns `None`.
+#[expect(clippy::print_stdout, reason = "a skipped test prints a notice")]
 fn program(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut programs = std::env::split_paths(&path).map(|folder| folder.join(name));
@@ -30,23 +31,25 @@ fn program(name: &str) -> Option<PathBuf> {
     found
 }
 
-/// The one document of a file of the project.
+/// Returns the only YAML document of a file in the repository.
 fn document(path: &str) -> Value {
     let documents = yaml::read(&source(path).text, yaml::LARGEST);
     let mut documents = documents.into_iter().map(|it| it.unwrap().value);
     let document = documents.next().unwrap();
-    assert!(documents.next().is_none(), "{path} holds more than one");
+    assert!(
+        documents.next().is_none(),
+        "{path} contains more than one document"
+    );
     document
 }
 
-/// The rules of a file, each as it is written.
+/// Returns the rules of all groups in a Prometheus rule file.
 fn rules_of(path: &str) -> Vec<Value> {
     let groups = document(path)["groups"].as_array().unwrap().clone();
     let rules = groups.iter().flat_map(|it| it["rules"].as_array().unwrap());
     rules.cloned().collect()
 }
 
-/// A text of an object.
 fn text<'v>(value: &'v Value, key: &str) -> &'v str {
     value[key]
         .as_str()

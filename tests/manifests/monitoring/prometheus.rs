@@ -1,4 +1,5 @@
-//! A real Prometheus on loopback that reads a page of metrics of these tests, and is asked what people ask it.
+//! Runs and queries a real Prometheus on loopback, which scrapes a metrics endpoint served by the
+//! test.
 
 use std::io::{Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -15,19 +16,20 @@ use super::program;
 use crate::support::ports;
 use crate::support::source::root;
 
-/// Where it keeps its data.
+/// Parent of the Prometheus data directory.
 const TEMPORARY: &str = env!("CARGO_TARGET_TMPDIR");
-/// How long anything may take to be there.
+/// Maximum time to wait for a query to return data.
 const PATIENCE: Duration = Duration::from_mins(5);
 
-/// A Prometheus, until it is dropped.
+/// A Prometheus process, killed on drop.
 pub(super) struct Prometheus {
     child: Child,
     port: u16,
 }
 
 impl Prometheus {
-    /// One that reads this page, started as people start it; none where it is not installed.
+    /// Starts Prometheus with the script that developers use, scraping `metrics_port`. Returns
+    /// `None` if it is not installed.
     pub(super) fn start(page: u16) -> Option<Self> {
         program("prometheus")?;
         let [port] = ports::free();
@@ -42,10 +44,10 @@ impl Prometheus {
         Some(Self { child, port })
     }
 
-    /// What a query is answered with.
+    /// Runs an instant query.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns the I/O error, or the response if it has no result.
     pub(super) fn ask(&self, query: &str) -> Result<Vec<Value>, String> {
         let path = format!("/api/v1/query?query={}", encoded(query));
         let answer = self.get(&path).map_err(|error| error.to_string())?;
@@ -55,7 +57,7 @@ impl Prometheus {
         }
     }
 
-    /// Waits until a query has an answer.
+    /// Waits until a query returns data.
     pub(super) fn until(&mut self, query: &str) {
         let begun = Instant::now();
         loop {
@@ -94,14 +96,14 @@ fn encoded(query: &str) -> String {
     bytes.collect()
 }
 
-/// Serves what is told at the time, as firebreak does. The port.
+/// Serves the current metrics as firebreak does, and returns the port.
 pub(super) fn serve(metrics: &Arc<Metrics>) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     let metrics = Arc::clone(metrics);
     thread::spawn(move || {
         for stream in listener.incoming() {
-            // Who has gone away needs no answer.
+            // Ignore clients that have disconnected.
             let _ = answer(stream.unwrap(), &metrics);
         }
     });

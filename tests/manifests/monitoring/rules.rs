@@ -1,5 +1,5 @@
-//! The files of rules: what is generated of them, what `promtool` says of them, and that every alert has a page and is
-//! tried.
+//! Checks the rule files: the PrometheusRules generated from them, `promtool` lints, and that every
+//! alert has a runbook and tests.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,7 +17,7 @@ const FORMER: &str = "manifests/monitoring/former-names.yaml";
 const TRIED: &str = "tests/manifests/monitoring/rules.test.yaml";
 const PAGES: &str = "docs/runbook/";
 
-/// The headings of every page.
+/// Required headings of every runbook.
 const HEADINGS: [&str; 4] = ["## What it means", "## Look", "## Do", "## Harmless when"];
 
 fn alerts() -> BTreeSet<String> {
@@ -28,15 +28,13 @@ fn alerts() -> BTreeSet<String> {
         .collect()
 }
 
-/// A file of rules as an object of the Prometheus operator.
+/// Wraps a rule file in a PrometheusRule for the Prometheus Operator.
 fn for_operator(name: &str, rules: &str) -> String {
     let mut object = format!(
-        "# Generated from the file of rules beside it.\n\
-         apiVersion: monitoring.coreos.com/v1\n\
-         kind: PrometheusRule\n\
-         metadata:\n  name: {name}\n  namespace: firebreak\n  labels:\n    \
-         app.kubernetes.io/name: firebreak\n    app.kubernetes.io/part-of: firebreak\n\
-         spec:\n"
+        "# Generated from the rule file in this directory; do not edit.\napiVersion: \
+         monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata:\n  name: {name}\n  \
+         namespace: firebreak\n  labels:\n    app.kubernetes.io/name: firebreak\n    \
+         app.kubernetes.io/part-of: firebreak\nspec:\n"
     );
     for line in rules.lines() {
         let line = format!("  {line}");
@@ -82,7 +80,11 @@ fn every_alert_has_a_page_and_every_page_an_alert() {
         assert!(page.text.starts_with(&title), "{}", page.path);
         let places = HEADINGS.map(|it| page.text.find(&format!("\n{it}\n")));
         let there = places.iter().all(Option::is_some) && places.is_sorted();
-        assert!(there, "{}: {HEADINGS:?}, in this order", page.path);
+        assert!(
+            there,
+            "{}: expected the headings {HEADINGS:?}, in this order",
+            page.path
+        );
     }
     let index = source("docs/runbook/README.md").text;
     for alert in alerts() {
@@ -101,11 +103,20 @@ fn every_alert_is_tried_where_it_fires_and_where_it_does_not() {
             to.insert(text(tried, "alertname").to_owned());
         }
     }
-    assert_eq!(fires, alerts(), "these are seen to fire");
-    assert_eq!(silent, alerts(), "these are seen to be silent");
+    assert_eq!(
+        fires,
+        alerts(),
+        "every alert needs a test in which it fires"
+    );
+    assert_eq!(
+        silent,
+        alerts(),
+        "every alert needs a test in which it does not fire"
+    );
 }
 
-/// Names in capitals stand for those of whoever reads it, and `--help` keeps anything from being done.
+/// Upper-case words are placeholders for the reader's own names. `--help` keeps the commands from
+/// running.
 #[test]
 fn every_command_of_ours_on_the_pages_is_one() {
     let pages = sources(PAGES.trim_end_matches('/'));
@@ -124,7 +135,7 @@ fn every_command_of_ours_on_the_pages_is_one() {
     }
 }
 
-/// Has `promtool` look at something, which it has to find good.
+/// Runs `promtool` and asserts that it succeeds.
 pub(super) fn promtool(arguments: &[&str], input: &str) {
     let Some(promtool) = program("promtool") else {
         return;

@@ -1,5 +1,5 @@
-//! An API server in the process of the test: discovery, lists by pages and as streams, watches,
-//! and everything that can go wrong with them. It answers GET alone.
+//! An in-process fake API server with discovery, paged and streaming lists, watches, and failure
+//! injection for all of them. It only supports GET.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -19,10 +19,10 @@ use serde_json::{Value, json};
 
 type Line = Result<Bytes, std::io::Error>;
 
-/// The version that a group has which does not say what is in it.
+/// The group version whose discovery fails.
 const FALTERING: &str = "v0";
 
-/// A kind that is served, and what there is of it.
+/// A served kind and its objects.
 #[derive(Default)]
 pub(crate) struct Served {
     pub(crate) group: String,
@@ -30,35 +30,35 @@ pub(crate) struct Served {
     pub(crate) kind: String,
     pub(crate) plural: String,
     pub(crate) objects: BTreeMap<(String, String), Value>,
-    /// Every event there was, by position.
+    /// All past events, with their `resourceVersion`.
     events: Vec<(u64, Value)>,
     watchers: Vec<UnboundedSender<Line>>,
-    /// Positions before this one are too old.
+    /// Oldest `resourceVersion` that has not expired.
     oldest: u64,
-    /// What every request for it is refused with.
+    /// Status code and message with which every request for this kind fails.
     pub(crate) refused: Option<(u16, String)>,
-    /// How many requests for it fail before one does not.
+    /// Number of requests for this kind that fail before one succeeds.
     pub(crate) failures: u32,
-    /// What each of its watches is ended with, in an answer that begins well.
+    /// The error that ends every watch, in a response that starts with 200.
     pub(crate) objection: Option<Value>,
-    /// How long it takes to object to a position, once the answer has begun.
+    /// Delay between the start of a watch response and its error event.
     pub(crate) ponders: Duration,
     /// The error that ends a streaming list, in a response that starts with 200.
     pub(crate) stream_error: Option<Value>,
-    /// Whether its watches say nothing.
+    /// Whether watches receive no events or bookmarks.
     pub(crate) silent: bool,
 }
 
-/// How an API server is.
+/// Simulated state of the API server.
 #[derive(Default, PartialEq)]
 enum Health {
     #[default]
     Good,
-    /// It has only just begun, and does not know yet which kinds are defined.
+    /// Just started, and has not loaded its CRDs yet.
     Begins,
-    /// It takes its time to begin a watch.
+    /// Delays the start of watches.
     Busy,
-    /// Nobody answers.
+    /// Fails every request.
     Down,
 }
 
@@ -66,23 +66,23 @@ enum Health {
 struct State {
     kinds: Vec<Served>,
     version: u64,
-    /// Whether lists come as streams.
+    /// Whether streaming lists are supported.
     streams: bool,
     page: usize,
     health: Health,
-    /// The group of which one version does not say what is in it.
+    /// The API group for which discovery of one version fails.
     falters: String,
-    /// Whether pages after the first one are not given yet.
+    /// Whether list pages after the first are held back.
     held: bool,
     requests: Vec<String>,
     callers: BTreeSet<String>,
 }
 
-/// An API server. Copies are the same one.
+/// A fake API server. Clones share their state.
 #[derive(Clone, Default)]
 pub(crate) struct Fake(Arc<Mutex<State>>);
 
-/// The cluster of these objects.
+/// Returns a fake API server that contains `objects`.
 pub(crate) fn cluster_of(objects: &[Object]) -> Fake {
     let fake = Fake::default();
     fake.pages_of(500);
@@ -96,7 +96,7 @@ pub(crate) fn cluster_of(objects: &[Object]) -> Fake {
     fake
 }
 
-/// A cluster of one namespace, in which experiments may run.
+/// Returns a fake API server with one namespace, in which experiments may run.
 pub(crate) fn fake() -> Fake {
     let fake = Fake::default();
     fake.pages_of(500);
@@ -130,7 +130,7 @@ impl Fake {
         self.0.lock().unwrap()
     }
 
-    /// A client of it, without a socket.
+    /// Returns an in-process client that uses no socket.
     pub(crate) fn client(&self) -> Client {
         let fake = self.clone();
         let service = tower::service_fn(move |request: Request<kube::client::Body>| {
@@ -143,12 +143,12 @@ impl Fake {
         Client::new(service, "default")
     }
 
-    /// Its watch, at work, and a bookmark every minute.
+    /// Starts a `Watch` on this server, and sends a bookmark every minute.
     pub(crate) fn watch(&self) -> Arc<Watch> {
         self.watch_with(Settings::default())
     }
 
-    /// The same with other settings.
+    /// Starts a `Watch` with `settings`, and sends a bookmark every minute.
     pub(crate) fn watch_with(&self, settings: Settings) -> Arc<Watch> {
         let (watch, work) = Watch::new(self.client(), settings);
         tokio::spawn(work);
@@ -162,8 +162,8 @@ impl Fake {
         watch
     }
 
-    /// Answers on a socket too; a kubeconfig that leads there by the contexts `here` and `away`, where
-    /// nobody is.
+    /// Also serves on a TCP socket. Returns a kubeconfig whose context `here` points to it, and
+    /// whose context `away` is unreachable.
     pub(crate) async fn listen(&self) -> String {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = format!("http://{}", listener.local_addr().unwrap());
@@ -192,12 +192,12 @@ impl Fake {
         self.state().callers.insert(caller);
     }
 
-    /// As whom it was asked.
+    /// Returns the impersonated identities of all requests.
     pub(crate) fn callers(&self) -> Vec<String> {
         self.state().callers.iter().cloned().collect()
     }
 
-    /// Serves the kind of an object, and has the object.
+    /// Stores an object, and serves its kind if it is not served yet.
     fn load(&self, object: &Object) {
         let reference = object.reference();
         let (group, kind) = (&reference.group, &reference.kind);
@@ -234,7 +234,7 @@ impl Fake {
         }
     }
 
-    /// Takes a kind away, and its definition.
+    /// Stops serving a kind and deletes its CRD.
     pub(crate) fn withdraw(&self, kind: &str) {
         let mut state = self.state();
         let at = state.kinds.iter().position(|it| it.kind == kind).unwrap();
@@ -263,33 +263,33 @@ impl Fake {
         self.state().held = held;
     }
 
-    /// Cuts every connection, and takes no new one while it is down.
+    /// Sets whether the server is down and fails all requests. Resets all watch connections.
     pub(crate) fn down(&self, down: bool) {
         self.state().health = if down { Health::Down } else { Health::Good };
         self.cut();
     }
 
-    /// Has it know no groups yet, as while it begins; or all of them.
+    /// Sets whether discovery returns no groups, as during startup.
     pub(crate) fn begins(&self, begins: bool) {
         self.state().health = if begins { Health::Begins } else { Health::Good };
     }
 
-    /// Has it begin no watch yet; or all that wait.
+    /// Sets whether new watches are held back. `false` releases those that are waiting.
     pub(crate) fn busy(&self, busy: bool) {
         self.state().health = if busy { Health::Busy } else { Health::Good };
     }
 
-    /// Has this group say no more what one of its versions has; or, without a name, each group everything.
+    /// Makes discovery of one version of `group` fail. An empty name restores all groups.
     pub(crate) fn falters(&self, group: &str) {
         group.clone_into(&mut self.state().falters);
     }
 
-    /// Begins anew to count positions, as after a backup was put back.
+    /// Resets the `resourceVersion` counter, as after an etcd restore.
     pub(crate) fn rewind(&self) {
         self.state().version = 0;
     }
 
-    /// Cuts the connection of every watch.
+    /// Resets the connection of every watch.
     pub(crate) fn cut(&self) {
         for kind in &mut self.state().kinds {
             for watcher in kind.watchers.drain(..) {
@@ -299,7 +299,7 @@ impl Fake {
         }
     }
 
-    /// Ends every watch before its time, as if all were well.
+    /// Closes every watch cleanly, before its timeout.
     pub(crate) fn hang_up(&self) {
         for kind in &mut self.state().kinds {
             for watcher in kind.watchers.drain(..) {
@@ -308,7 +308,7 @@ impl Fake {
         }
     }
 
-    /// Every position so far is too old from here on, and whoever watches is told.
+    /// Expires all `resourceVersion`s so far, and ends the watches of `kind` with 410 Gone.
     pub(crate) fn expire(&self, kind: &str) {
         self.state().version += 1;
         let now = self.state().version;
@@ -321,12 +321,13 @@ impl Fake {
         });
     }
 
-    /// What was asked for so far, and forgets it.
+    /// Returns and clears the recorded request URIs.
     pub(crate) fn requests(&self) -> Vec<String> {
         std::mem::take(&mut self.state().requests)
     }
 
-    /// Writes an object, by `namespace/name`, or by its name where there are no namespaces.
+    /// Creates or updates an object. `name` is `namespace/name`, or only the name for
+    /// cluster-scoped kinds.
     pub(crate) fn put(&self, kind: &str, name: &str, object: Value) {
         self.write(|it| it.kind == kind, name, object);
     }
@@ -365,7 +366,7 @@ impl Fake {
         kind.happen(version, "DELETED", object);
     }
 
-    /// Tells whoever watches a kind something that nobody understands.
+    /// Sends an event of an unknown type to the watchers of `kind`.
     pub(crate) fn garble(&self, kind: &str) {
         let mut state = self.state();
         state.version += 1;
@@ -385,7 +386,7 @@ impl Fake {
         }
     }
 
-    /// The answer to a request.
+    /// Handles a request.
     pub(crate) async fn answer(
         &self,
         method: &Method,
@@ -403,13 +404,16 @@ impl Fake {
         }
         let mut state = self.state();
         if state.health == Health::Down {
-            return Ok(refused(503, "nobody is here"));
+            return Ok(refused(503, "the server is down"));
         }
         if state.health == Health::Begins && path.starts_with("/apis/") {
-            return Ok(refused(503, "not every path is known yet, try again"));
+            return Ok(refused(
+                503,
+                "not all API paths are installed yet, try again",
+            ));
         }
         if path == format!("/apis/{}/{FALTERING}", state.falters) {
-            return Ok(refused(503, "not now"));
+            return Ok(refused(503, "service unavailable"));
         }
         if let Some(found) = state.discovery(path) {
             return Ok(found);
@@ -428,7 +432,7 @@ impl Fake {
         }
         if let Some(left) = kind.failures.checked_sub(1) {
             kind.failures = left;
-            return Ok(refused(500, "not now"));
+            return Ok(refused(500, "internal error"));
         }
         let answer = match (query.get("watch"), query.get("sendInitialEvents")) {
             (None, _) => match query.get("fieldSelector") {
@@ -452,7 +456,7 @@ impl Fake {
 }
 
 impl State {
-    /// Whether a request with this query is not answered yet.
+    /// Whether a request with this query must wait.
     fn holds_back(&self, query: &BTreeMap<&str, &str>) -> bool {
         let is_busy = self.health == Health::Busy;
         query.contains_key("continue") && self.held || query.contains_key("watch") && is_busy
@@ -524,7 +528,7 @@ impl Served {
         }
     }
 
-    /// The list of the object of this name alone.
+    /// Returns a list with only the object of this name.
     fn named(&self, name: &str) -> Response<Body> {
         let all = self.objects.values();
         let items: Vec<&Value> = all.filter(|it| it["metadata"]["name"] == name).collect();
@@ -534,7 +538,7 @@ impl Served {
         )
     }
 
-    /// A page; objects in lists do not say what they are.
+    /// Returns one page of a list. List items have no `apiVersion` or `kind`.
     fn list(&self, page: usize, version: u64, from: Option<&str>) -> Response<Body> {
         let from: usize = from.map_or(0, |from| from.parse().unwrap());
         let items: Vec<&Value> = self.objects.values().skip(from).take(page).collect();
@@ -578,7 +582,7 @@ impl Served {
     }
 }
 
-/// A request that came by a socket.
+/// Handles a request received over TCP.
 async fn heard(fake: Shared<Fake>, request: axum::extract::Request) -> Response<Body> {
     fake.met(request.headers());
     let (method, uri) = (request.method().clone(), request.uri().to_string());

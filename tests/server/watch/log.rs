@@ -1,4 +1,4 @@
-//! What is logged on the thread of a test.
+//! Captures the log events of a test's thread.
 
 use std::fmt;
 use std::sync::{Arc, LazyLock, Mutex};
@@ -8,22 +8,22 @@ use tracing::span::{Attributes, Id, Record};
 use tracing::subscriber::DefaultGuard;
 use tracing::{Dispatch, Event, Level, Metadata, Subscriber};
 
-/// Every event and its level. Copies are the same one.
+/// Captured messages and their levels. Clones share their state.
 #[derive(Clone, Default)]
 pub(crate) struct Log(Arc<Mutex<Vec<(Level, String)>>>);
 
-/// Hears nothing. While only one listens, the thread that comes first by an event decides whether anybody is told of it,
-/// and most threads have nobody who listens.
+/// A second subscriber that receives nothing. With only one, the first thread to reach a callsite
+/// decides whether it is enabled for all, and most threads have no subscriber.
 static ANOTHER: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(Log::default()));
 
 impl Log {
-    /// Listens until this is dropped.
+    /// Captures events on this thread until the guard is dropped.
     pub(crate) fn listen(&self) -> DefaultGuard {
         LazyLock::force(&ANOTHER);
         tracing::subscriber::set_default(self.clone())
     }
 
-    /// What was told on this level so far.
+    /// Returns the messages logged at `level` so far.
     pub(crate) fn told(&self, level: Level) -> Vec<String> {
         let all = self.0.lock().unwrap();
         let told = all.iter().filter(|(it, _)| *it == level);

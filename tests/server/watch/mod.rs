@@ -1,4 +1,4 @@
-//! The live view of a cluster, against an API server in this process. Time is virtual: nobody waits.
+//! Tests the watch cache against an in-process fake API server, in virtual time.
 
 pub(crate) mod fake;
 mod log;
@@ -33,7 +33,7 @@ fn with_pods(count: usize) -> Fake {
     fake
 }
 
-/// Waits, in virtual time, until it is so.
+/// Waits, in virtual time, until `condition` holds.
 async fn until(what: &str, so: impl Fn() -> bool) {
     for _ in 0..6000 {
         if so() {
@@ -41,7 +41,7 @@ async fn until(what: &str, so: impl Fn() -> bool) {
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("it never came to this: {what}");
+    panic!("timed out waiting for: {what}");
 }
 
 async fn pass(seconds: u64) {
@@ -82,8 +82,8 @@ async fn nothing_is_known_before_every_kind_is_listed_and_then_everything() {
     fake.hold_pages(true);
     let watch = fake.watch();
     assert_eq!(unavailable(&watch), "the cluster has not been listed yet");
-    until("only pods are missing", || {
-        watch.unready().as_deref() == Some("not listed yet: pods")
+    until("only pods are not listed yet", || {
+        watch.unready().as_deref() == Some("waiting for the initial list of pods")
     })
     .await;
     assert_eq!(unavailable(&watch), "the cluster has not been listed yet");
@@ -123,7 +123,7 @@ async fn lists_come_as_streams_where_that_is_granted() {
         "{requests:?}"
     );
     fake.put("Pod", "db/pg-3", pod());
-    until("the pod is seen", || pods(&watch).len() == 4).await;
+    until("the new pod is cached", || pods(&watch).len() == 4).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -140,7 +140,7 @@ async fn a_refusal_of_streams_is_remembered() {
     assert_eq!(streams(fake.requests()), 1);
     fake.expire("Pod");
     fake.put("Pod", "db/late", pod());
-    until("listed again", || pods(&watch).len() == 4).await;
+    until("pods are relisted", || pods(&watch).len() == 4).await;
     assert_eq!(streams(fake.requests()), 0);
 }
 
@@ -163,7 +163,7 @@ async fn any_error_in_a_streaming_list_falls_back_to_a_paged_list() {
         pass(2).await;
         assert_eq!(pods(&watch), ["pg-0", "pg-1"], "{error}");
         fake.put("Pod", "db/pg-2", pod());
-        until("the watch follows", || pods(&watch).len() == 3).await;
+        until("the watch delivers the new pod", || pods(&watch).len() == 3).await;
     }
 }
 
@@ -205,9 +205,9 @@ async fn every_change_is_seen() {
     let watch = fake.watch();
     ready(&watch).await;
     fake.put("Pod", "db/new", pod());
-    until("it is there", || pods(&watch) == ["new", "pg-0"]).await;
+    until("the new pod is cached", || pods(&watch) == ["new", "pg-0"]).await;
     fake.delete("Pod", "db/pg-0");
-    until("it is gone", || pods(&watch) == ["new"]).await;
+    until("the deleted pod is removed", || pods(&watch) == ["new"]).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -220,7 +220,10 @@ async fn after_a_position_that_is_too_old_what_vanished_meanwhile_is_gone() {
     fake.put("Pod", "db/pg-9", pod());
     fake.with("Pod", |kind| kind.silent = false);
     fake.expire("Pod");
-    until("as it is now", || pods(&watch) == ["pg-0", "pg-2", "pg-9"]).await;
+    until("the cache is current", || {
+        pods(&watch) == ["pg-0", "pg-2", "pg-9"]
+    })
+    .await;
     assert!(is(&watch, "Pod", &State::Watching));
 }
 
@@ -239,18 +242,18 @@ async fn readers_never_see_half_a_list() {
     fake.requests();
     fake.expire("Pod");
     let waiting = |it: &String| it.contains("/pods?") && it.contains("continue");
-    until("the second page is waited for", || {
+    until("the second page is requested", || {
         fake.requests().iter().any(waiting)
     })
     .await;
     fake.put("Node", "n2", json!({}));
-    until("other changes are seen", || {
+    until("the new node is cached", || {
         view(&watch).inventory.nodes().len() == 2
     })
     .await;
     assert_eq!(pods(&watch), ["pg-0", "pg-1", "pg-2", "pg-3"]);
     fake.hold_pages(false);
-    until("the whole list", || {
+    until("the list is complete", || {
         pods(&watch) == ["a", "pg-1", "pg-2", "pg-3", "z"]
     })
     .await;
@@ -282,7 +285,9 @@ async fn only_a_watch_that_stays_away_for_longer_than_the_bound_is_a_warning() {
     ready(&watch).await;
     let lost = || {
         let warnings = log.told(Level::WARN).into_iter();
-        warnings.filter(|it| it == "watch lost").count()
+        warnings
+            .filter(|it| it == "failed to watch resource")
+            .count()
     };
     for _ in 0..10 {
         fake.cut();
@@ -293,16 +298,24 @@ async fn only_a_watch_that_stays_away_for_longer_than_the_bound_is_a_warning() {
     fake.down(false);
     until("back", || is(&watch, "Pod", &State::Watching)).await;
     assert_eq!(lost(), 0);
-    let quiet = |it: &String| it == "watch ended";
+    let quiet = |it: &String| it == "resource watch ended";
     assert!(log.told(Level::DEBUG).iter().any(quiet));
-    assert!(!log.told(Level::INFO).contains(&"watch is back".to_owned()));
+    assert!(
+        !log.told(Level::INFO)
+            .contains(&"resource watch re-established".to_owned())
+    );
     fake.down(true);
     pass(600).await;
-    assert_eq!(lost(), watch.health().len(), "each once");
+    assert_eq!(
+        lost(),
+        watch.health().len(),
+        "expected one warning per kind"
+    );
     fake.down(false);
     ready(&watch).await;
-    until("said", || {
-        log.told(Level::INFO).contains(&"watch is back".to_owned())
+    until("the recovery is logged", || {
+        log.told(Level::INFO)
+            .contains(&"resource watch re-established".to_owned())
     })
     .await;
 }
@@ -313,14 +326,14 @@ async fn a_list_that_does_not_come_is_a_warning_at_once() {
     let _listening = log.listen();
     let fake = with_pods(1);
     fake.with("Pod", |kind| {
-        kind.refused = Some((500, "etcd is away".to_owned()));
+        kind.refused = Some((500, "etcd is unavailable".to_owned()));
     });
     let watch = fake.watch();
-    until("it has answered", || {
-        watch.unready().as_deref() == Some("not listed yet: pods")
+    until("the list of pods has failed", || {
+        watch.unready().as_deref() == Some("waiting for the initial list of pods")
     })
     .await;
-    let lost = |it: &String| it == "watch lost";
+    let lost = |it: &String| it == "failed to watch resource";
     assert!(log.told(Level::WARN).iter().any(lost));
 }
 
@@ -340,7 +353,7 @@ async fn a_connection_that_says_nothing_is_given_up() {
     assert_eq!(pods(&watch), ["pg-0", "unheard"]);
 }
 
-/// The watch of a cluster with a pod of which no watch tells.
+/// Starts watching a cluster, then adds a pod without a watch event.
 async fn with_an_unheard_pod() -> (Fake, Arc<Watch>) {
     let fake = with_pods(1);
     let watch = fake.watch();
@@ -349,7 +362,8 @@ async fn with_an_unheard_pod() -> (Fake, Arc<Watch>) {
     unheard["metadata"]["name"] = json!("unheard");
     unheard["metadata"]["namespace"] = json!("db");
     let name = ("db".to_owned(), "unheard".to_owned());
-    // Also those that are begun after it was made say nothing of it, as behind a proxy that waits for the end of an answer.
+    // Watches opened after the pod was created do not report it either, as behind a proxy that
+    // buffers responses.
     fake.with("Pod", |kind| {
         kind.silent = true;
         kind.objects.insert(name, unheard);
@@ -364,7 +378,8 @@ async fn what_no_watch_tells_is_listed() {
     assert_eq!(unavailable(&watch), "");
 }
 
-/// Watches that tell nothing are ended like this, long before anyone wonders at their silence.
+/// Ends silent watches with `end`, long before their silence would time out, and asserts that the
+/// new pod is still found.
 async fn hides_no_change(end: fn(&Fake)) {
     let (fake, watch) = with_an_unheard_pod().await;
     for _ in 0..3 {
@@ -390,7 +405,7 @@ async fn after_a_backup_of_the_cluster_was_put_back_it_is_listed_again() {
     let fake = with_pods(1);
     let watch = fake.watch();
     ready(&watch).await;
-    // Of what comes after a position that is yet to come nobody is told.
+    // A watch from a future `resourceVersion` receives no events.
     fake.with("Pod", |kind| kind.silent = true);
     fake.rewind();
     fake.put("Pod", "db/late", pod());
@@ -402,7 +417,7 @@ async fn what_was_not_seen_for_longer_than_the_bound_is_not_judged_by() {
     let fake = with_pods(1);
     let watch = fake.watch();
     ready(&watch).await;
-    // An hour, and half of what lies between two bookmarks.
+    // One hour plus half the bookmark interval.
     pass(3630).await;
     assert_eq!(unavailable(&watch), "");
     fake.down(true);
@@ -410,16 +425,17 @@ async fn what_was_not_seen_for_longer_than_the_bound_is_not_judged_by() {
     assert_eq!(unavailable(&watch), "");
     pass(80).await;
     let why = unavailable(&watch);
-    assert!(why.contains(" was last seen 2m"), "{why}");
-    assert!(why.ends_with(" ago, and the bound is 2m"), "{why}");
+    assert!(why.contains(" is stale: last synced 2m"), "{why}");
+    assert!(why.ends_with(" ago, limit is 2m"), "{why}");
     assert_eq!(watch.unready(), Some(why));
     fake.down(false);
     ready(&watch).await;
     assert_eq!(unavailable(&watch), "");
 }
 
-/// The watch of a cluster after an outage of so many seconds in which a pod came. The API server takes five seconds to tell
-/// that too much was missed, and does not come to the end of a list yet.
+/// Returns a watch after an outage of `seconds` during which a pod was created. The API server
+/// takes five seconds to report the expired `resourceVersion`, and holds back the later pages of
+/// lists.
 async fn after_an_outage(seconds: u64) -> (Fake, Arc<Watch>) {
     let fake = with_pods(2);
     fake.pages_of(1);
@@ -451,7 +467,7 @@ async fn a_watch_whose_position_is_objected_to_was_no_sign_of_life() {
     let (_fake, watch) = after_an_outage(70).await;
     pass(60).await;
     let why = unavailable(&watch);
-    assert!(why.contains("pods was last seen 2m"), "{why}");
+    assert!(why.contains("pods is stale: last synced 2m"), "{why}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -459,7 +475,7 @@ async fn watches_that_begin_well_and_then_fail_hide_no_change() {
     let fake = with_pods(1);
     let watch = fake.watch();
     ready(&watch).await;
-    let failure = json!({"kind": "Status", "code": 500, "message": "not now"});
+    let failure = json!({"kind": "Status", "code": 500, "message": "internal error"});
     fake.with("Pod", |kind| kind.objection = Some(failure));
     fake.cut();
     fake.put("Pod", "db/late", pod());
@@ -482,7 +498,10 @@ async fn after_an_outage_the_first_watch_that_is_back_has_the_others_follow() {
         pass(300).await;
         fake.expire("Pod");
         fake.down(false);
-        until("one is back", || watch.health().iter().any(is_watching)).await;
+        until("one watch has reconnected", || {
+            watch.health().iter().any(is_watching)
+        })
+        .await;
         pass(5).await;
         assert_eq!(unavailable(&watch), "");
     }
@@ -519,7 +538,7 @@ async fn watches_that_are_cut_off_again_and_again_do_not_keep_each_other_from_wa
     }
     let requests = fake.requests();
     let begun = requests.iter().filter(|it| it.contains("/pods?watch"));
-    // One in fifteen seconds, and some more while waits grow.
+    // One every 15 seconds, plus a few while the backoff grows.
     assert!(begun.count() < 100);
 }
 
@@ -556,7 +575,10 @@ async fn what_cannot_be_read_is_listed_again_and_counts_as_unseen_until_that_wor
     fake.garble("Pod");
     pass(200).await;
     let why = unavailable(&watch);
-    assert!(why.starts_with("pods was last seen "), "{why}");
+    assert!(
+        why.starts_with("cache of pods is stale: last synced "),
+        "{why}"
+    );
     fake.with("Pod", |kind| {
         kind.objects.remove(&bad);
     });
@@ -580,7 +602,7 @@ async fn a_bound_that_is_shorter_than_the_time_between_bookmarks_is_kept_all_the
     fake.down(true);
     pass(11).await;
     let why = unavailable(&watch);
-    assert!(why.ends_with("and the bound is 10s"), "{why}");
+    assert!(why.ends_with(" ago, limit is 10s"), "{why}");
     fake.down(false);
     ready(&watch).await;
     for _ in 0..300 {
@@ -596,7 +618,7 @@ async fn a_kind_that_may_not_be_listed_is_told_and_tried_again() {
     fake.with("PodDisruptionBudget", |kind| kind.refused = Some(forbidden));
     let watch = fake.watch();
     ready(&watch).await;
-    let why = "firebreak may not list poddisruptionbudgets.policy: grant list and watch";
+    let why = "firebreak is forbidden to list poddisruptionbudgets.policy: grant the RBAC verbs list and watch";
     let unlisted = State::Unlisted(why.to_owned());
     assert!(is(&watch, "PodDisruptionBudget", &unlisted));
     pass(600).await;
@@ -628,7 +650,7 @@ async fn an_api_server_that_starts_and_knows_nobodys_rights_yet_makes_nothing_un
     fake.with("Pod", |kind| kind.refused = Some((403, "no".to_owned())));
     fake.cut();
     pass(120).await;
-    let why = "firebreak may not list pods: grant list and watch";
+    let why = "firebreak is forbidden to list pods: grant the RBAC verbs list and watch";
     assert!(unavailable(&watch).contains(why), "{}", unavailable(&watch));
 }
 
@@ -662,11 +684,20 @@ async fn kinds_come_and_go_while_it_runs() {
     let chaos = json!({"spec": {"action": "pod-failure", "mode": "one", "duration": "1h",
         "selector": {"namespaces": ["db"]}}});
     fake.put("PodChaos", "db/live", chaos);
-    until("it is live", || view(&watch).inventory.active().len() == 1).await;
+    until("the experiment is live", || {
+        view(&watch).inventory.active().len() == 1
+    })
+    .await;
     assert!(is(&watch, "PodChaos", &State::Watching));
     fake.withdraw("PodChaos");
-    until("it is over", || view(&watch).inventory.active().is_empty()).await;
-    until("nobody looks", || health(&watch, "PodChaos").is_none()).await;
+    until("the experiment is removed", || {
+        view(&watch).inventory.active().is_empty()
+    })
+    .await;
+    until("the watch has stopped", || {
+        health(&watch, "PodChaos").is_none()
+    })
+    .await;
     assert_eq!(watch.unready(), None);
 }
 
@@ -694,7 +725,7 @@ fn decision(watch: &Watch) -> Decision {
 async fn a_policy_that_denies_may_have_come_while_the_cluster_was_out_of_sight() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    for known in ["no policy", "one that denies nothing"] {
+    for known in ["no policy", "a policy that denies nothing"] {
         ready(&watch).await;
         assert_eq!(decision(&watch), Decision::Allow, "{known}");
         fake.down(true);
@@ -715,7 +746,7 @@ async fn a_policy_that_denies_may_have_come_while_the_cluster_was_out_of_sight()
 async fn a_policy_of_the_cluster_that_is_broken_forbids_everything_until_it_is_mended() {
     let fake = with_pods(2);
     let watch = fake.watch();
-    assert_eq!(decision(&watch), Decision::Deny, "before anything is known");
+    assert_eq!(decision(&watch), Decision::Deny, "before the initial list");
     ready(&watch).await;
     assert_eq!(decision(&watch), Decision::Allow);
     let broken = json!({"spec": {"limits": {"maxPod": 3}}});
@@ -731,7 +762,7 @@ async fn a_policy_of_the_cluster_that_is_broken_forbids_everything_until_it_is_m
     until("allowed again", || decision(&watch) == Decision::Allow).await;
 }
 
-/// A cluster with a policy that permits nothing.
+/// Returns a cluster with a policy that denies all chaos.
 fn with_strict_policy() -> Fake {
     let fake = with_pods(2);
     let strict = json!({"spec": {"limits": {"maxPods": 0}}});
@@ -746,13 +777,17 @@ async fn an_api_server_that_has_only_just_begun_takes_no_policy_away() {
     let watch = fake.watch();
     for _ in 0..120 {
         pass(1).await;
-        assert_eq!(decision(&watch), Decision::Deny, "before it knows any");
+        assert_eq!(
+            decision(&watch),
+            Decision::Deny,
+            "before discovery returns any group"
+        );
     }
     fake.begins(false);
     ready(&watch).await;
     assert_eq!(decision(&watch), Decision::Deny);
     fake.begins(true);
-    // Whoever defines a kind has it asked again what is served.
+    // A new CRD triggers API discovery.
     fake.put(
         "CustomResourceDefinition",
         "podchaos.chaos-mesh.org",
@@ -760,12 +795,19 @@ async fn an_api_server_that_has_only_just_begun_takes_no_policy_away() {
     );
     for _ in 0..30 {
         pass(1).await;
-        assert_eq!(decision(&watch), Decision::Deny, "while it knows none");
+        assert_eq!(
+            decision(&watch),
+            Decision::Deny,
+            "while discovery returns no groups"
+        );
         assert!(is(&watch, "BlastRadiusPolicy", &State::Watching));
     }
     fake.begins(false);
     fake.withdraw("BlastRadiusPolicy");
-    until("it is gone", || decision(&watch) == Decision::Allow).await;
+    until("the policy is removed", || {
+        decision(&watch) == Decision::Allow
+    })
+    .await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -780,7 +822,7 @@ async fn a_group_that_once_did_not_say_all_that_it_serves_loses_nothing_that_it_
     let counts: Vec<Result<usize, String>> = seen.into_iter().map(|it| it.objects).collect();
     assert_eq!(counts, [Ok(1)]);
     fake.falters("");
-    // What is served is asked for again within five minutes.
+    // Discovery is repeated within five minutes.
     for _ in 0..310 {
         pass(1).await;
         assert_eq!(decision(&watch), Decision::Deny);
@@ -806,7 +848,7 @@ async fn a_policy_holds_while_its_kind_comes_to_be_served_in_another_version() {
     fake.serve("firebreak.dev/v1alpha1", "Exemption", "exemptions");
     let watch = fake.watch();
     ready(&watch).await;
-    // Until nothing asks any more what is served.
+    // Wait until no discovery is pending.
     pass(30).await;
     for kind in ["BlastRadiusPolicy", "Exemption"] {
         fake.with(kind, |kind| kind.version = "v1beta1".to_owned());
@@ -816,7 +858,7 @@ async fn a_policy_holds_while_its_kind_comes_to_be_served_in_another_version() {
         "exemptions.firebreak.dev",
         json!({}),
     );
-    // What is served is asked for a second later, and all that follows takes no time.
+    // Discovery runs one second later, and everything after it takes no virtual time.
     tokio::time::sleep(Duration::from_millis(500)).await;
     tokio::time::advance(Duration::from_millis(600)).await;
     for _ in 0..3000 {
