@@ -1,7 +1,7 @@
-//! Any text as an expression, over any object: it compiles or is refused, has a value or errs, costs
-//! no more than its budget, and costs and gives the same the second time.
+//! Fuzzes CEL compilation and evaluation. Any expression compiles or is rejected, evaluates to a
+//! value or an error within its cost budget, and has the same result and cost when evaluated again.
 //!
-//! What the fuzzer makes is an expression, a line that is `---`, and an object in JSON.
+//! Input: an expression, a `---` line, and a JSON object.
 
 #![no_main]
 
@@ -9,7 +9,7 @@ use firebreak::cel::{Answer, Budget, Declared, Environment, Scope, Value, to_jso
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value as Json;
 
-const STEPS: u64 = 20_000;
+const COST_LIMIT: u64 = 20_000;
 
 const VARIABLES: [Declared; 2] = [variable("object"), variable("oldObject")];
 
@@ -22,9 +22,9 @@ const fn variable(name: &'static str) -> Declared {
     }
 }
 
-struct Given([Json; 2]);
+struct Bindings([Json; 2]);
 
-impl<'a> Scope<'a> for &'a Given {
+impl<'a> Scope<'a> for &'a Bindings {
     fn variable(&self, slot: usize, _: &mut Budget) -> Answer<'a> {
         Ok(Value::of(&self.0[slot]))
     }
@@ -35,18 +35,18 @@ fuzz_target!(|data: &str| {
     let Ok(object) = serde_json::from_str(object) else {
         return;
     };
-    let given = Given([object, Json::Null]);
+    let bindings = Bindings([object, Json::Null]);
     let environment = Environment::new(&[], &VARIABLES);
     let Ok(program) = environment.compile(expression) else {
         return;
     };
     let run = || {
-        let mut budget = Budget::new(STEPS);
-        let answer = program.evaluate(&&given, &mut budget);
-        let written = answer.and_then(|value| to_json(&value, &mut Budget::new(STEPS)));
-        (written, budget.left())
+        let mut budget = Budget::new(COST_LIMIT);
+        let result = program.evaluate(&&bindings, &mut budget);
+        let json = result.and_then(|value| to_json(&value, &mut Budget::new(COST_LIMIT)));
+        (json, budget.left())
     };
     let first = run();
-    assert_eq!(first, run(), "the same expression over the same object");
-    program.blame(&&given, &mut Budget::new(STEPS));
+    assert_eq!(first, run(), "evaluation must be deterministic");
+    program.blame(&&bindings, &mut Budget::new(COST_LIMIT));
 });

@@ -1,7 +1,8 @@
-//! Any text as a schedule, in any zone: it is refused, or its ticks go forward, and those of a year are never
-//! nearer to each other than the shortest gap that is told. Ours are found from both sides, too.
+//! Fuzzes schedule parsing in any time zone. A schedule is rejected, or its ticks strictly
+//! increase, and within a year are never closer than the reported shortest gap. In firebreak's own
+//! dialect, a backward search finds the same ticks.
 //!
-//! What the fuzzer makes is a zone, a line break, and a schedule.
+//! Input: a time zone, a newline, and a schedule.
 
 #![no_main]
 
@@ -16,25 +17,28 @@ const DIALECTS: [Dialect; 4] = [
     Dialect::Ours,
 ];
 
-/// How many ticks are looked at, and for how long the shortest gap is told.
-const TICKS: usize = 8;
+/// Number of ticks to check, and the period that the shortest gap covers.
+const MAX_TICKS: usize = 8;
 const YEAR: SignedDuration = SignedDuration::from_hours(365 * 24);
 
 fuzz_target!(|data: &str| {
-    let (place, text) = data.split_once('\n').unwrap_or(("UTC", data));
-    let place = zone(place).unwrap_or(TimeZone::UTC);
-    let begin = Timestamp::from_second(1_795_000_000).expect("a time");
+    let (tz, text) = data.split_once('\n').unwrap_or(("UTC", data));
+    let tz = zone(tz).unwrap_or(TimeZone::UTC);
+    let start = Timestamp::from_second(1_795_000_000).expect("valid timestamp");
     for dialect in DIALECTS {
-        if let Ok(schedule) = Schedule::parse(text, dialect, &place) {
-            holds(&schedule.anchored(begin), dialect, begin);
+        if let Ok(schedule) = Schedule::parse(text, dialect, &tz) {
+            check_ticks(&schedule.anchored(start), dialect, start);
         }
     }
 });
 
-fn holds(schedule: &Schedule, dialect: Dialect, begin: Timestamp) {
-    assert!(schedule.is_possible() || schedule.next_after(begin).is_none());
-    let (mut ticks, mut last) = (Vec::new(), begin);
-    while let Some(tick) = schedule.next_after(last).filter(|_| ticks.len() < TICKS) {
+fn check_ticks(schedule: &Schedule, dialect: Dialect, start: Timestamp) {
+    assert!(schedule.is_possible() || schedule.next_after(start).is_none());
+    let (mut ticks, mut last) = (Vec::new(), start);
+    while let Some(tick) = schedule
+        .next_after(last)
+        .filter(|_| ticks.len() < MAX_TICKS)
+    {
         assert!(tick > last, "{tick} is not after {last}");
         if dialect == Dialect::Ours {
             assert_eq!(schedule.previous_before_or_at(tick), Some(tick));
@@ -42,10 +46,13 @@ fn holds(schedule: &Schedule, dialect: Dialect, begin: Timestamp) {
         ticks.push(tick);
         last = tick;
     }
-    let shortest = schedule.shortest_gap(begin);
-    let near = |pair: &&[Timestamp]| pair[1].duration_since(begin) < YEAR;
-    for pair in ticks.windows(2).filter(near) {
+    let shortest = schedule.shortest_gap(start);
+    let within_year = |pair: &&[Timestamp]| pair[1].duration_since(start) < YEAR;
+    for pair in ticks.windows(2).filter(within_year) {
         let gap = pair[1].duration_since(pair[0]).unsigned_abs();
-        assert!(shortest.is_some_and(|shortest| shortest <= gap), "{gap:?} is under {shortest:?}");
+        assert!(
+            shortest.is_some_and(|shortest| shortest <= gap),
+            "{gap:?} is shorter than {shortest:?}"
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Any JSON as a list of disaster-recovery scenarios: every scenario is read or something is said of it, and
-//! whatever has no errors becomes an object.
+//! Fuzzes the import of disaster-recovery scenarios from JSON. Every scenario is parsed or has a
+//! finding, and every scenario of a list without errors converts to a valid object.
 
 #![no_main]
 
@@ -15,10 +15,10 @@ fuzz_target!(|data: &[u8]| {
     let list = disaster::read(&document, None);
     assert_eq!(list, disaster::read(&document, None));
     let errors = list.findings.iter().filter(|it| it.level == Level::Error);
-    let wrong = errors.count() > 0;
+    let has_errors = errors.count() > 0;
     for scenario in &list.scenarios {
-        let aim = ("workload", "StatefulSet", "db");
-        let made = Object::new(scenario.experiment("databases", aim));
-        assert!(wrong || made.is_ok(), "{made:?}");
+        let target = ("workload", "StatefulSet", "db");
+        let object = Object::new(scenario.experiment("databases", target));
+        assert!(has_errors || object.is_ok(), "{object:?}");
     }
 });

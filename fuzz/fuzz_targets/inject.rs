@@ -1,8 +1,8 @@
-//! Any object as a database, with anything around it: what it gets is only added, added once, and always
-//! the same, when it is created and when it is changed, and what is said of it is short.
+//! Fuzzes backup injection on create and update. The patch only adds fields, is idempotent and
+//! deterministic, and its warnings are short.
 //!
-//! What the fuzzer makes is a database, a line that is `---`, and a list of what is around it, both in
-//! JSON. The definitions are those of the examples.
+//! Input: a database, a `---` line, and a list of related objects, both in JSON. CRDs come from the
+//! examples.
 
 #![no_main]
 
@@ -19,49 +19,51 @@ use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 
 static DEFAULTS: LazyLock<Defaults> =
-    LazyLock::new(|| examples::backup_defaults().expect("the defaults that we ship"));
+    LazyLock::new(|| examples::backup_defaults().expect("shipped defaults should compile"));
 
-/// The defaults that we ship, for changes too.
-static FOR_CHANGES: LazyLock<Defaults> = LazyLock::new(|| {
+/// The shipped defaults, with injection enabled on updates too.
+static UPDATE_DEFAULTS: LazyLock<Defaults> = LazyLock::new(|| {
     let all = DEFAULTS.all().iter().map(|one| {
         let mut spec = one.spec.clone();
         spec.on_update = backup::spec::OnUpdate::Inject;
         spec.allow_restart = true;
         let value = serde_json::json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": one.name}, "spec": spec});
-        Object::new(value).expect("an object")
+        Object::new(value).expect("valid object")
     });
-    Defaults::compile(&all.collect::<Vec<_>>()).expect("the same defaults")
+    Defaults::compile(&all.collect::<Vec<_>>()).expect("modified defaults should compile")
 });
 
 thread_local! {
-    /// What is around the examples, read once.
-    static EXAMPLES: Vicinity = examples::databases().expect("the examples").vicinity;
+    /// Related objects of the examples, loaded once.
+    static EXAMPLES: Vicinity = examples::databases().expect("examples should load").vicinity;
 }
 
-/// What is around the examples, and what the fuzzer makes up beside it.
-struct Both<'a> {
+/// Looks up objects in both the examples and the fuzzer's input.
+struct MergedLookup<'a> {
     examples: &'a Vicinity,
-    more: &'a Vicinity,
+    fuzzed: &'a Vicinity,
 }
 
-impl Around for Both<'_> {
+impl Around for MergedLookup<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
-        let made_up = self.more.objects("", "Namespace", "").unwrap_or_default();
-        let found = made_up.into_iter().find(|it| it.reference().name == name);
+        let namespaces = self.fuzzed.objects("", "Namespace", "").unwrap_or_default();
+        let found = namespaces
+            .into_iter()
+            .find(|it| it.reference().name == name);
         found.or_else(|| self.examples.namespace(name))
     }
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
-        let all = [self.examples, self.more].map(|it| it.objects(group, kind, namespace));
-        let known = all.iter().any(Option::is_some);
-        known.then(|| all.into_iter().flatten().flatten().collect())
+        let all = [self.examples, self.fuzzed].map(|it| it.objects(group, kind, namespace));
+        let is_known = all.iter().any(Option::is_some);
+        is_known.then(|| all.into_iter().flatten().flatten().collect())
     }
 
     fn secret(&self, namespace: &str, name: &str) -> Secret {
-        match self.more.secret(namespace, name) {
+        match self.fuzzed.secret(namespace, name) {
             Secret::Keyless => self.examples.secret(namespace, name),
-            told => told,
+            state => state,
         }
     }
 
@@ -70,74 +72,83 @@ impl Around for Both<'_> {
     }
 }
 
-fn made_up(around: &str) -> Vicinity {
-    let mut vicinity = Vicinity::default();
-    let around: Vec<Value> = serde_json::from_str(around).unwrap_or_default();
-    for object in around.into_iter().filter_map(|it| Object::new(it).ok()) {
-        vicinity.put(&object);
+fn parse_related(json: &str) -> Vicinity {
+    let mut lookup = Vicinity::default();
+    let values: Vec<Value> = serde_json::from_str(json).unwrap_or_default();
+    for object in values.into_iter().filter_map(|it| Object::new(it).ok()) {
+        lookup.put(&object);
     }
-    vicinity
+    lookup
 }
 
-/// Whatever was set before is there after; our own annotation alone may change.
-fn only_adds(before: &Value, after: &Value) {
+/// Asserts that all existing values are preserved. Only firebreak's own annotation may change.
+fn assert_only_adds(before: &Value, after: &Value) {
     match (before, after) {
         (Value::Null, _) => {}
         (Value::Object(before), Value::Object(after)) => {
             for (key, value) in before.iter().filter(|(key, _)| *key != ANNOTATION) {
-                only_adds(value, after.get(key).expect("what was set is gone"));
+                assert_only_adds(
+                    value,
+                    after.get(key).expect("an existing field was removed"),
+                );
             }
         }
-        (before, after) => assert_eq!(before, after, "what was set is another"),
+        (before, after) => assert_eq!(before, after, "an existing value was changed"),
     }
 }
 
-fn holds(request: &Request, defaults: &Defaults, known: &Known<'_>) -> Injection {
-    let injection = backup::inject(request, defaults, known);
-    assert_eq!(injection, backup::inject(request, defaults, known));
+fn check_injection(request: &Request, defaults: &Defaults, context: &Known<'_>) -> Injection {
+    let injection = backup::inject(request, defaults, context);
+    assert_eq!(injection, backup::inject(request, defaults, context));
     for warning in &injection.warnings {
         assert!(warning.len() <= LONGEST_WARNING && !warning.contains('\n'));
     }
-    let object = request.object.as_ref().expect("an object");
-    let after = injection.applied(object).expect("a patch that fits");
-    only_adds(object.value(), &after);
+    let object = request
+        .object
+        .as_ref()
+        .expect("request should have an object");
+    let after = injection.applied(object).expect("patch should apply");
+    assert_only_adds(object.value(), &after);
     let mut again = request.clone();
-    again.object = Some(Object::new(after).expect("still an object"));
-    let again = backup::inject(&again, defaults, known);
-    assert!(again.patch.is_empty(), "added twice: {again:?}");
+    again.object = Some(Object::new(after).expect("patched object should be valid"));
+    let again = backup::inject(&again, defaults, context);
+    assert!(
+        again.patch.is_empty(),
+        "injection is not idempotent: {again:?}"
+    );
     injection
 }
 
-fuzz_target!(|data: &str| EXAMPLES.with(|examples| hold(data, examples)));
+fuzz_target!(|data: &str| EXAMPLES.with(|examples| check_input(data, examples)));
 
-fn hold(data: &str, examples: &Vicinity) {
-    let (database, around) = data.split_once("\n---\n").unwrap_or((data, "[]"));
+fn check_input(data: &str, examples: &Vicinity) {
+    let (database, related) = data.split_once("\n---\n").unwrap_or((data, "[]"));
     let database = serde_json::from_str(database).ok();
     let Some(object) = database.and_then(|it: Value| Object::new(it).ok()) else {
         return;
     };
     let object = object.in_namespace("databases");
-    let more = made_up(around);
-    let around = Both {
+    let fuzzed = parse_related(related);
+    let lookup = MergedLookup {
         examples,
-        more: &more,
+        fuzzed: &fuzzed,
     };
     let schema = examples.schema(object.reference());
-    let known = Known {
+    let context = Known {
         schema: schema.as_ref(),
-        around: &around,
+        around: &lookup,
         operators: &[],
     };
     let mut request = Request::create(object.clone(), User::named("engineer"));
-    let created = holds(&request, &DEFAULTS, &known);
-    let _ = backup::unprotected(&object, &around);
-    let _ = backup::offer(&object, &DEFAULTS, &known);
-    let _ = backup::companions(&object, &DEFAULTS, &known);
+    let created = check_injection(&request, &DEFAULTS, &context);
+    let _ = backup::unprotected(&object, &lookup);
+    let _ = backup::offer(&object, &DEFAULTS, &context);
+    let _ = backup::companions(&object, &DEFAULTS, &context);
     request.operation = Operation::Update;
     request.old_object = Some(object.clone());
-    holds(&request, &FOR_CHANGES, &known);
+    check_injection(&request, &UPDATE_DEFAULTS, &context);
     if let Some(Ok(after)) = created.applied(&object).map(Object::new) {
         request.old_object = Some(after);
-        holds(&request, &Defaults::default(), &known);
+        check_injection(&request, &Defaults::default(), &context);
     }
 }

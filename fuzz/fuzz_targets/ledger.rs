@@ -1,5 +1,5 @@
-//! Any JSON as the ledger of a database: it is refused, or it is kept as it was read, and whoever holds
-//! something in it can be counted.
+//! Fuzzes ledger parsing from JSON. A ledger is rejected, or it round-trips and each of its
+//! reservations can be resolved against a cluster.
 
 #![no_main]
 
@@ -7,25 +7,25 @@ use std::sync::LazyLock;
 
 use firebreak::cli::examples;
 use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
 use firebreak::ledger::Ledger;
+use firebreak::object::Object;
 use libfuzzer_sys::fuzz_target;
 
 static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {
-    let world = examples::world().expect("the examples").into_iter();
+    let world = examples::world().expect("examples should load").into_iter();
     let world: Vec<Object> = world.map(|it| it.object).collect();
     Inventory::from_objects(&world, Origin::Recorded)
 });
 
 fuzz_target!(|data: &[u8]| {
-    let Ok(kept) = serde_json::from_slice(data) else {
+    let Ok(spec) = serde_json::from_slice(data) else {
         return;
     };
-    let Ok(ledger) = Ledger::read(kept) else {
+    let Ok(ledger) = Ledger::read(spec) else {
         return;
     };
-    let again = Ledger::read(ledger.write()).expect("what was written");
-    assert_eq!(again, ledger);
+    let reparsed = Ledger::read(ledger.write()).expect("serialized ledger should parse");
+    assert_eq!(reparsed, ledger);
     for reservation in &ledger.reservations {
         let _ = reservation.live(&CLUSTER);
     }

@@ -1,5 +1,5 @@
-//! Any text as a file of manifests: each document is read or refused with its place, and what was read is the
-//! same when it is written down as JSON and read again.
+//! Fuzzes manifest parsing. Each document is parsed or rejected with its location, and a parsed
+//! document round-trips through JSON.
 
 #![no_main]
 
@@ -8,16 +8,19 @@ use firebreak::yaml::{self, LARGEST};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &str| {
-    // A carriage return alone ends a line of YAML as well.
+    // A lone carriage return also ends a line in YAML.
     let lines = data.matches(['\n', '\r']).count() + 1;
     for document in yaml::read(data, LARGEST) {
         match document {
             Ok(document) => {
                 assert!((1..=lines).contains(&document.line));
-                let written = document.value.to_string();
-                let again = yaml::read(&written, usize::MAX);
-                let again = again.into_iter().next().expect("a document");
-                assert_eq!(again.expect("JSON").value, document.value);
+                let json = document.value.to_string();
+                let reparsed = yaml::read(&json, usize::MAX);
+                let reparsed = reparsed
+                    .into_iter()
+                    .next()
+                    .expect("JSON should yield a document");
+                assert_eq!(reparsed.expect("JSON should parse").value, document.value);
             }
             Err(problem) => assert!(!problem.message.is_empty()),
         }

@@ -1,5 +1,6 @@
-//! Any text as manifests of chaos: whoever reads an object has an answer, alone and with the others around it, and always
-//! the same. What was read can be measured, in a cluster that is made up too.
+//! Fuzzes the chaos readers with arbitrary manifests. Reading an object is deterministic, with and
+//! without the other objects as references. The blast radius of every experiment can be measured,
+//! both in the example cluster and in one built from the input.
 
 #![no_main]
 
@@ -14,7 +15,7 @@ use firebreak::object::Object;
 use libfuzzer_sys::fuzz_target;
 
 static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {
-    let world = examples::world().expect("the examples").into_iter();
+    let world = examples::world().expect("examples should load").into_iter();
     let world: Vec<Object> = world.map(|it| it.object).collect();
     Inventory::from_objects(&world, Origin::Recorded)
 });
@@ -22,14 +23,14 @@ static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {
 fuzz_target!(|data: &str| {
     let read = Reader::default().read_text("file.yaml", data);
     let objects: Vec<Object> = read.manifests.into_iter().map(|it| it.object).collect();
-    let around = Surroundings::of(&objects);
-    let made_up = Inventory::from_objects(&objects, Origin::Recorded);
+    let referenced = Surroundings::of(&objects);
+    let fuzzed = Inventory::from_objects(&objects, Origin::Recorded);
     for object in &objects {
-        for around in [Surroundings::NONE, &around] {
-            let reading = fault::read(object, around);
-            assert_eq!(reading, fault::read(object, around));
+        for references in [Surroundings::NONE, &referenced] {
+            let reading = fault::read(object, references);
+            assert_eq!(reading, fault::read(object, references));
             if let Ok(Some(experiment)) = reading {
-                for cluster in [&made_up, &*CLUSTER] {
+                for cluster in [&fuzzed, &*CLUSTER] {
                     let blast = measure(&experiment, cluster);
                     assert_eq!(blast, measure(&experiment, cluster));
                 }

@@ -1,5 +1,5 @@
-//! Any bytes as what the API server sends: they are refused, or there is one verdict, always the same,
-//! with an answer that can be written. What a denial proposes would be allowed.
+//! Fuzzes AdmissionReview handling. A request body is rejected, or yields a deterministic verdict
+//! with a serializable response. Applying the suggestion of a denial makes the request allowed.
 
 #![no_main]
 
@@ -16,13 +16,13 @@ use firebreak::request::Request;
 use firebreak::webhook::review;
 use libfuzzer_sys::fuzz_target;
 
-/// The cluster of the examples, under the policies that we ship.
-static PLACE: LazyLock<(Inventory, PolicySet)> = LazyLock::new(|| {
-    let world = examples::world().expect("the examples").into_iter();
+/// The example cluster and the default policies.
+static FIXTURE: LazyLock<(Inventory, PolicySet)> = LazyLock::new(|| {
+    let world = examples::world().expect("examples should load").into_iter();
     let world: Vec<Object> = world.map(|it| it.object).collect();
-    let shipped = Reader::default().read_text("policies", DEFAULT_POLICIES);
-    let shipped: Vec<Object> = shipped.manifests.into_iter().map(|it| it.object).collect();
-    let policies = PolicySet::compile(&shipped).expect("the policies that we ship");
+    let defaults = Reader::default().read_text("policies", DEFAULT_POLICIES);
+    let defaults: Vec<Object> = defaults.manifests.into_iter().map(|it| it.object).collect();
+    let policies = PolicySet::compile(&defaults).expect("default policies should compile");
     (Inventory::from_objects(&world, Origin::Recorded), policies)
 });
 
@@ -30,15 +30,16 @@ fuzz_target!(|data: &[u8]| {
     let Ok((uid, request)) = review::read(data) else {
         return;
     };
-    let (inventory, policies) = &*PLACE;
+    let (inventory, policies) = &*FIXTURE;
     let verdict = judge(inventory, policies, &request, now());
     assert_eq!(verdict, judge(inventory, policies, &request, now()));
     assert!(!verdict.explain().is_empty());
-    let answer = serde_json::to_value(review::answer(uid, &verdict)).expect("an answer");
+    let response =
+        serde_json::to_value(review::answer(uid, &verdict)).expect("response should serialize");
     let denied = verdict.decision == Decision::Deny;
-    assert_eq!(answer["response"]["allowed"], !denied);
+    assert_eq!(response["response"]["allowed"], !denied);
     if let (Some(suggestion), Some(object)) = (&verdict.suggestion, &request.object) {
-        let changed = apply(object, &suggestion.changes).expect("changes that fit");
+        let changed = apply(object, &suggestion.changes).expect("suggested changes should apply");
         let request = Request {
             object: Some(changed),
             ..request.clone()

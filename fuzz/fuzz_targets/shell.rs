@@ -1,4 +1,5 @@
-//! Any text as the script of a Job and of an Argo step: reading it ends, does not panic, and gives the same result twice.
+//! Fuzzes the shell reader with the script of a Job and of an Argo step. Reading terminates, does
+//! not panic, and is deterministic.
 
 #![no_main]
 
@@ -11,7 +12,10 @@ use serde_json::json;
 fn allow_caught_panics() {
     let abort = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        if !info.location().is_some_and(|it| it.file().contains("brush-parser")) {
+        if !info
+            .location()
+            .is_some_and(|it| it.file().contains("brush-parser"))
+        {
             abort(info);
         }
     }));
@@ -25,7 +29,7 @@ fuzz_target!(init: allow_caught_panics(), |script: &str| {
     let workflow = json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow", "metadata": metadata,
         "spec": {"entrypoint": "main", "templates": [{"name": "main", "container": container}]}});
     for value in [job, workflow] {
-        let object = Object::new(value).expect("an object");
+        let object = Object::new(value).expect("valid object");
         let read = || fault::read(&object, Surroundings::NONE);
         assert_eq!(read(), read());
     }
