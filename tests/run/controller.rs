@@ -1,5 +1,5 @@
-//! Sanctioned experiments carried out on an API server in memory, in a time that passes when nothing else does:
-//! pods that come back, requests that lose a race, and leaders that are gone in the middle.
+//! Tests the run controller against an in-memory API server with paused Tokio time. Covers pods
+//! that recover, write conflicts, and leaders that stop mid-run.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -31,43 +31,43 @@ const GROUP: &str = "/apis/firebreak.dev/v1alpha1";
 const RUN: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/experimentruns/drill-now";
 const POD: &str = "/api/v1/namespaces/db/pods/ledger-";
 
-/// Objects by path, each with a version.
+/// State of the fake API server: objects by path, each with a `resourceVersion`.
 #[derive(Default)]
 struct Store {
     objects: BTreeMap<String, Value>,
     version: u64,
     uids: u64,
-    /// What was written, method and path.
+    /// Method and path of each write.
     writes: Vec<(Method, String)>,
-    /// With which options pods were deleted.
+    /// DeleteOptions of each pod deletion.
     removals: Vec<Value>,
-    /// What is refused with this status: writes to paths that end so.
+    /// Path suffix for which writes are rejected, and the status code to return.
     refuses: Option<(&'static str, u16)>,
-    /// For which reasons, where it is the guard that refuses.
+    /// Reasons to include in the rejection, to simulate a denial by the validating webhook.
     reasons: &'static [&'static str],
-    /// When all runs were asked for, and how many times more that fails.
+    /// Time of each request that listed all ExperimentRuns. The next `failing` such requests fail.
     looks: Vec<Instant>,
     failing: usize,
-    /// Of what answers take long: the paths that this is a part of.
+    /// Requests whose path contains this string get a slow response.
     slow: Option<&'static str>,
-    /// Whether nobody is told that a run has come to another phase.
+    /// Whether status writes that change the run's phase are stored but never get a response.
     silent: bool,
-    /// Whether a webhook takes all labels off what is made.
+    /// Whether a mutating webhook strips all labels from created objects.
     strips: bool,
-    /// When a pod is ready again.
+    /// Time at which each recreated pod becomes ready, by path.
     back: BTreeMap<String, Instant>,
-    /// What was last seen of the cluster, and which policies.
+    /// Cached inventory and policies of the last view.
     inventory: Option<Made<Inventory>>,
     policies: Option<Made<PolicySet>>,
 }
 
-/// What was made of some objects. Whoever looks again has the same for as long as they stay as they are.
+/// A value derived from a set of objects. It is reused until those objects change.
 struct Made<T> {
     of: Vec<Value>,
     it: Arc<T>,
 }
 
-/// The API server, with a controller that makes pods again, and what is seen of it.
+/// Fake API server that recreates deleted pods. It also provides the cluster view.
 #[derive(Clone, Default)]
 struct World(Arc<Mutex<Store>>);
 
@@ -76,7 +76,7 @@ impl World {
         self.0.lock().unwrap()
     }
 
-    /// A cluster with a StatefulSet of three pods, and an experiment.
+    /// Creates a cluster with a three-pod StatefulSet and a SanctionedExperiment.
     fn new(experiment: &Value) -> Self {
         let world = Self::default();
         {
@@ -112,7 +112,7 @@ impl World {
                 let body = body.collect().await.unwrap().to_bytes();
                 let mut body: Value = serde_json::from_slice(&body).unwrap_or(Value::Null);
                 world.store().admit(&parts.method, &mut body);
-                // Others have their turn, and an answer takes a while.
+                // Yield to other tasks, and simulate request latency.
                 let slow = world.store().slow;
                 let slow = slow.is_some_and(|part| parts.uri.path().contains(part));
                 sleep(Duration::from_millis(if slow { 3_000 } else { 5 })).await;
@@ -139,7 +139,7 @@ impl World {
         Scheduler::new(self.client(), (seen, store), "firebreak", Arc::clone(clock))
     }
 
-    /// Somebody asks for a run.
+    /// Creates the ExperimentRun.
     fn run(&self, spec: &Value) {
         let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-now", "namespace": "db",
@@ -147,7 +147,7 @@ impl World {
         self.store().put(RUN, run);
     }
 
-    /// Somebody permits faults of this length.
+    /// Applies a policy with the given `maxDuration`.
     fn permit(&self, longest: &str) {
         let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
             "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": longest}}});
@@ -166,7 +166,7 @@ impl World {
         phase.unwrap_or_default().to_owned()
     }
 
-    /// How many pods were deleted.
+    /// Returns the number of pod deletions.
     fn deleted(&self) -> usize {
         let store = self.store();
         let all = store.writes.iter();
@@ -194,7 +194,7 @@ impl Outlook for World {
     }
 }
 
-/// The objects of our own kinds, or all others.
+/// Returns either the objects in firebreak's API group or all the others.
 fn part(objects: &BTreeMap<String, Value>, own: bool) -> Vec<&Value> {
     let part = objects
         .iter()
@@ -202,7 +202,7 @@ fn part(objects: &BTreeMap<String, Value>, own: bool) -> Vec<&Value> {
     part.map(|(_, object)| object).collect()
 }
 
-/// What is made of these objects, or was the last time.
+/// Returns the cached value if the objects are unchanged, and rebuilds it otherwise.
 fn made<T>(last: &mut Option<Made<T>>, of: &[&Value], make: impl Fn(&[Object]) -> T) -> Arc<T> {
     let same = |it: &&Made<T>| it.of.iter().eq(of.iter().copied());
     if let Some(known) = last.as_ref().filter(same) {
@@ -245,7 +245,7 @@ impl Store {
         self.put(path, pod);
     }
 
-    /// What a controller and a node do meanwhile.
+    /// Marks recreated pods as ready when they are due, as the kubelet would.
     fn come_back(&mut self) {
         let now = Instant::now();
         let due = self.back.iter().filter(|(_, at)| **at <= now);
@@ -275,14 +275,14 @@ impl Store {
         if is_mislabelled(body) {
             return failure(422);
         }
-        // Nothing else is in the way of an eviction here.
+        // Apart from configured rejections, an eviction always succeeds.
         if let Some(pod) = path.strip_suffix("/eviction") {
             return self.answer(&Method::DELETE, (pod, query), &body["deleteOptions"]);
         }
         if *method == Method::GET {
             return match self.objects.get(path) {
                 Some(object) => (StatusCode::OK, object.clone()),
-                // Of the names in here none ends as those of collections do.
+                // In these tests, only collection paths end in `s`.
                 None if path.ends_with('s') => self.list(path, query),
                 None => failure(404),
             };
@@ -312,14 +312,14 @@ impl Store {
         (StatusCode::OK, self.change(method, &path, (old, body)))
     }
 
-    /// What is asked for passes a webhook.
+    /// Applies the simulated mutating webhook to a request body.
     fn admit(&self, method: &Method, body: &mut Value) {
         if self.strips && *method == Method::POST {
             body["metadata"]["labels"] = Value::Null;
         }
     }
 
-    /// Whether nobody is told what becomes of this.
+    /// Whether the response to this request is dropped.
     fn is_silent(&self, path: &str, body: &Value) -> bool {
         let phase = |run: &Value| run["status"]["phase"].clone();
         let before = self.objects.get(RUN).map(phase);
@@ -327,7 +327,7 @@ impl Store {
         self.silent && written && before != Some(phase(body))
     }
 
-    /// Whether this is a look at all runs that fails.
+    /// Records a request that lists all ExperimentRuns, and returns whether it should fail.
     fn is_missed(&mut self, path: &str) -> bool {
         if path != format!("{GROUP}/experimentruns") {
             return false;
@@ -376,7 +376,7 @@ impl Store {
         new
     }
 
-    /// What is kept in a collection, of one namespace or of all.
+    /// Lists a collection, in one namespace or in all.
     fn list(&self, path: &str, query: &str) -> (StatusCode, Value) {
         let (group, plural) = path.rsplit_once('/').unwrap();
         let below = self.objects.iter().filter(|(it, _)| {
@@ -405,7 +405,7 @@ impl Store {
     }
 }
 
-/// Whether something has a label that is longer than one can be.
+/// Whether the object has a label value longer than 63 characters.
 fn is_mislabelled(object: &Value) -> bool {
     let labels = object["metadata"]["labels"].as_object().into_iter();
     let mut values = labels.flat_map(serde_json::Map::values);
@@ -442,7 +442,7 @@ fn denial(code: u16, reasons: &[&str]) -> (StatusCode, Value) {
     (status, body)
 }
 
-/// A clock that goes with the time of the test.
+/// Returns a clock that follows the paused Tokio time.
 fn clock() -> Clock {
     let begun = Instant::now();
     let start: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
@@ -450,7 +450,7 @@ fn clock() -> Clock {
 }
 
 fn native() -> Value {
-    json!({"hypothesis": "it comes back", "workload": {"kind": "StatefulSet", "name": "ledger"},
+    json!({"hypothesis": "the workload recovers", "workload": {"kind": "StatefulSet", "name": "ledger"},
         "targets": "Any", "native": {"podDelete": {}}, "preflight": {"stableFor": "3s"},
         "recovery": {"deadline": "60s", "stableFor": "3s", "poll": "1s"}})
 }
@@ -465,7 +465,7 @@ fn template() -> Value {
     spec
 }
 
-/// Leads until this is so, or for so long.
+/// Runs the scheduler as the leader until the condition holds or the timeout expires.
 async fn lead(scheduler: &Scheduler, longest: Duration, until: impl Fn() -> bool) {
     let done = async {
         while !until() {
@@ -492,7 +492,7 @@ async fn a_pod_is_deleted_once_and_its_recovery_is_measured() {
     };
     let before = passed();
     lead(&scheduler, LONG, || world.phase() == "Closed").await;
-    // Other tests count meanwhile too.
+    // Concurrent tests increment the same counter.
     assert!(passed() > before);
     let run = world.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
@@ -623,7 +623,7 @@ async fn a_run_that_comes_back_from_a_backup_is_not_carried_out_again() {
     let scheduler = world.scheduler(&clock);
     lead(&scheduler, LONG, || world.phase() == "Closed").await;
     assert_eq!(world.deleted(), 1);
-    // What is restored is made anew, and without a status.
+    // A restored object is recreated without its status.
     sleep(Duration::from_mins(10)).await;
     let mut restored = world.get(RUN).unwrap();
     restored.as_object_mut().unwrap().remove("status");
@@ -672,7 +672,7 @@ async fn no_look_at_runs_waits_for_what_is_done_for_experiments() {
     world.run(&json!({"experiment": "drill"}));
     let scheduler = world.scheduler(&clock);
     lead(&scheduler, LONG, || {
-        // What a run does from there on depends on no experiment any more.
+        // From this phase on, the run no longer depends on its SanctionedExperiment.
         if world.phase() == "Preflight" {
             world.store().slow = Some("/sanctionedexperiments");
         }
@@ -738,7 +738,7 @@ async fn any_replica_ends_what_runs_and_a_deleted_run_leaves_nothing() {
         run["metadata"]["deletionTimestamp"] = json!("2026-10-01T10:00:00Z");
         store.put(RUN, run);
     }
-    // Nobody leads; who only watches ends it all the same.
+    // There is no leader, but a follower still reverts the fault.
     let watching = world.scheduler(&clock);
     let _ = timeout(Duration::from_mins(2), watching.watch()).await;
     assert!(
@@ -803,7 +803,7 @@ async fn what_is_in_effect_ends_when_it_is_forbidden_and_not_for_any_other_chang
     );
     let message = run["status"]["message"].as_str().unwrap();
     assert!(
-        message.starts_with("policy p denies it now: DurationExceeded"),
+        message.starts_with("policy p now denies the fault: DurationExceeded"),
         "{message}"
     );
     assert_eq!(world.get(made), None);
@@ -816,7 +816,7 @@ async fn a_fault_is_ended_whose_experiment_cannot_be_read_any_more_and_its_run_s
     let scheduler = world.scheduler(&clock);
     let made = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
     lead(&scheduler, LONG, || world.get(made).is_some()).await;
-    // As if a newer version had begun it.
+    // Simulate a run that was started by a newer version.
     let mut run = world.get(RUN).unwrap();
     run["spec"]["frozen"]["new"] = json!(true);
     world.store().put(RUN, run);
@@ -831,7 +831,8 @@ async fn a_fault_is_ended_whose_experiment_cannot_be_read_any_more_and_its_run_s
 const CRON_JOB: &str = "/apis/batch/v1/namespaces/db/cronjobs/ledger-dump";
 const BACKUP: &str = "/apis/batch/v1/namespaces/db/jobs/drill-now";
 
-/// The same where the pods are a database, which a CronJob backs up, and a backup may be an hour old.
+/// Creates a cluster in which the StatefulSet is a database that a CronJob backs up. The experiment
+/// accepts backups up to an hour old.
 fn dumped() -> World {
     let mut spec = native();
     let aimed = spec.as_object_mut().unwrap().remove("workload");
@@ -854,7 +855,7 @@ fn dumped() -> World {
 }
 
 impl World {
-    /// A controller says this of an object.
+    /// Sets the status of an object, as its controller would.
     fn tell(&self, path: &str, status: Value) {
         let mut object = self.get(path).unwrap();
         object["status"] = status;
@@ -872,7 +873,7 @@ async fn a_cron_job_backs_a_database_up_before_it_is_hurt_and_not_again_while_th
     let template = &world.get(CRON_JOB).unwrap()["spec"]["jobTemplate"];
     assert_eq!(job["spec"], template["spec"], "{}", world.get(RUN).unwrap());
     assert_eq!(job["metadata"]["ownerReferences"][0]["name"], "ledger-dump");
-    // Nobody is hurt while it is being made.
+    // No pod is deleted while the backup is running.
     lead(&scheduler, Duration::from_mins(5), || false).await;
     assert_eq!((world.phase().as_str(), world.deleted()), ("BackingUp", 0));
     let made = clock();
@@ -888,7 +889,7 @@ async fn a_cron_job_backs_a_database_up_before_it_is_hurt_and_not_again_while_th
     assert_eq!(backup["name"], "drill-now");
     assert!(backup["finishedAt"].is_string(), "{backup}");
     assert_eq!(world.deleted(), 1);
-    // The CronJob knows of its Job, and so does the next run.
+    // The CronJob records the successful Job, so the next run needs no new backup.
     world.tell(CRON_JOB, json!({"lastSuccessfulTime": made}));
     world.run(&json!({"experiment": "drill"}));
     lead(&scheduler, LONG, || world.phase() == "Closed").await;
@@ -933,7 +934,7 @@ async fn a_database_whose_backup_fails_is_not_hurt() {
     lead(&scheduler, LONG, || world.phase() == "Closed").await;
     let status = &world.get(RUN).unwrap()["status"];
     let told = ["outcome", "reason", "message"].map(|it| status[it].as_str().unwrap_or_default());
-    assert_eq!(told, ["Skipped", "BackupFailed", "its Job failed"]);
+    assert_eq!(told, ["Skipped", "BackupFailed", "the backup Job failed"]);
     assert_eq!(world.deleted(), 0);
 }
 
@@ -952,7 +953,7 @@ async fn what_ends_before_its_exemption_goes_on_when_policies_change() {
     let scheduler = world.scheduler(&clock);
     let made = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
     lead(&scheduler, LONG, || world.get(made).is_some()).await;
-    // Were it begun now, it would last longer than that.
+    // A fault that started now would outlast the exemption.
     lead(&scheduler, Duration::from_secs(30), || false).await;
     world.permit("20s");
     lead(&scheduler, Duration::from_secs(10), || false).await;
@@ -979,7 +980,8 @@ async fn a_backup_that_is_refused_for_good_is_not_waited_for() {
 
 const NODE: &str = "/api/v1/nodes/node";
 
-/// The same where the nodes of pods are drained. All are on one, and another takes no pods.
+/// Creates a cluster with a run that drains nodes. All pods are on one node, and a second node is
+/// cordoned.
 fn drained(drain: &Value) -> World {
     let mut spec = native();
     spec["native"] = json!({"drain": drain});
@@ -1136,7 +1138,7 @@ async fn nothing_is_drained_where_not_all_of_it_can_be() {
 async fn what_is_stored_without_an_answer_counts_all_the_same() {
     let (world, clock) = (drained(&json!({"duration": "60s"})), clock());
     world.store().silent = true;
-    // No other test of this process has such a run that passes.
+    // No other test in this process has a passing NodeDrain run.
     let passed = || {
         let series = "firebreak_runs_total{database=\"StatefulSet db/ledger\",\
             experiment=\"drill\",fault=\"NodeDrain\",namespace=\"db\",outcome=\"Passed\"}";
@@ -1154,7 +1156,7 @@ async fn a_run_that_is_refused_without_an_answer_counts_all_the_same() {
     other["native"] = json!({"drain": {"duration": "60s"}});
     world.run(&json!({"experiment": "drill", "frozen": other}));
     world.store().silent = true;
-    // No other test of this process has such a run that is refused.
+    // No other test in this process has a rejected NodeDrain run.
     let refused = || {
         let series = "firebreak_runs_total{database=\"StatefulSet db/ledger\",\
             experiment=\"drill\",fault=\"NodeDrain\",namespace=\"db\",outcome=\"Error\"}";
@@ -1171,7 +1173,7 @@ async fn a_run_that_is_refused_when_it_injects_says_why() {
     world.run(&json!({"experiment": "drill"}));
     let scheduler = world.scheduler(&clock);
     lead(&scheduler, LONG, || {
-        // When it was only tried, nobody minded.
+        // The dry run was allowed; only the real request is denied.
         if world.phase() == "Injecting" {
             world.store().refuses = Some(("/podchaos", 403));
         }
@@ -1181,7 +1183,7 @@ async fn a_run_that_is_refused_when_it_injects_says_why() {
     let status = &world.get(RUN).unwrap()["status"];
     assert_eq!(status["reason"], "NotInjected", "{status}");
     let message = status["message"].as_str().unwrap();
-    assert!(message.ends_with("The last try failed: no"), "{message}");
+    assert!(message.ends_with("last attempt failed: no"), "{message}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -1190,13 +1192,13 @@ async fn nothing_is_injected_while_a_policy_cannot_be_read() {
     world.run(&json!({"experiment": "drill"}));
     let scheduler = world.scheduler(&clock);
     lead(&scheduler, LONG, || world.phase() == "Injecting").await;
-    // When the run was judged, there was none.
+    // The invalid policy did not exist when the run was judged.
     world.permit("soon");
     lead(&scheduler, LONG, || world.phase() == "Closed").await;
     let status = &world.get(RUN).unwrap()["status"];
     assert_eq!((world.phase().as_str(), world.deleted()), ("Closed", 0));
     let message = status["message"].as_str().unwrap();
-    assert!(message.contains("a policy cannot be used"), "{message}");
+    assert!(message.contains("a policy is invalid"), "{message}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -1237,7 +1239,7 @@ async fn a_fault_is_ended_while_people_are_still_being_told() {
 }
 
 impl World {
-    /// So many pods are left, all of them ready or none.
+    /// Keeps only the first `count` pods, and sets their Ready condition to `ready`.
     fn leave(&self, count: usize, ready: &str) {
         let mut store = self.store();
         store.back.clear();
@@ -1261,7 +1263,7 @@ async fn a_stop_that_somebody_has_deleted_does_not_come_back_with_the_next_leade
     let path = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
     world.store().put(path, chaos.clone());
     world.run(&json!({"experiment": "drill", "frozen": template()}));
-    // Its data was not safe, and it stays open for as long as its chaos object does not go.
+    // The run found a data inconsistency, and stays open until its chaos object is gone.
     let made = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "namespace": "db", "name": "drill-now", "uid": "chaos", "object": chaos});
     let status = json!({"phase": "Closing", "since": "2026-10-01T10:00:00Z", "outcome": "Failed",
@@ -1297,7 +1299,8 @@ async fn a_run_whose_name_no_label_can_have_stops_its_database_all_the_same() {
     assert!(all.any(|it| it.contains("/emergencystops/")));
 }
 
-/// A run that deletes a pod of what a policy protects, so that this is promised to it.
+/// Creates a run that deletes a pod of a workload that a policy protects, so the run needs a
+/// reservation.
 fn protected() -> World {
     let mut spec = native();
     spec["safety"] = json!({"minHealthy": 2});
@@ -1331,7 +1334,7 @@ async fn what_could_not_be_promised_again_is_soon_tried_once_more() {
 #[tokio::test(start_paused = true)]
 async fn what_is_promised_to_a_run_is_kept_until_its_pods_are_back_or_awaited_no_more() {
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
-    // They come back, the workload is scaled to nothing, or it is deleted.
+    // The pods recover, the workload is scaled to zero, or the workload is deleted.
     for (pods, is_there) in [(3, true), (0, true), (0, false)] {
         let (world, clock) = (protected(), clock());
         let scheduler = world.scheduler(&clock);
@@ -1380,7 +1383,8 @@ async fn a_guard_that_could_not_judge_is_asked_again_and_one_that_denies_is_not(
     }
 }
 
-/// How a run ends for which no ledger can be written for so long, and how many pods it has deleted.
+/// Makes ledger writes fail for the given duration. Returns the final status of the run and the
+/// number of deleted pods.
 async fn without_ledgers(lasts: Duration) -> (Value, usize) {
     let (world, clock) = (protected(), clock());
     world.store().refuses = Some(("/blastledgers", 500));
@@ -1407,7 +1411,10 @@ async fn a_run_waits_for_a_ledger_that_is_away_and_says_so_where_it_stays_away()
         "{status}"
     );
     let message = status["message"].as_str().unwrap();
-    assert!(message.contains("failed: the ledger"), "{message}");
+    assert!(
+        message.contains("failed: failed to reserve targets in the ledger"),
+        "{message}"
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,5 +1,5 @@
-//! Sanctioned experiments as they are applied: what would keep their runs from being begun, pinned or ended is
-//! refused with its field. And what is pinned can hit nobody else.
+//! Validation and pinning of SanctionedExperiments. A spec whose runs could not be started, pinned
+//! or ended is rejected with the offending field. A pinned object cannot hit any other pod.
 
 use firebreak::fault::Surroundings;
 use firebreak::inventory::{Inventory, Origin};
@@ -72,7 +72,7 @@ fn one_as_its_author_writes_it_is_accepted() {
     assert!(compiled.approved);
 }
 
-/// What is changed of an experiment that is accepted, and what is said to that.
+/// A change to a valid experiment, and the expected error.
 type Row = (fn(&mut Value), &'static str);
 
 const REFUSED: [Row; 24] = [
@@ -82,11 +82,11 @@ const REFUSED: [Row; 24] = [
     ),
     (
         |it| it["spec"]["schedules"][0]["timeZone"] = json!("Europe/Prag"),
-        "spec.schedules[0].timeZone: \"Europe/Prag\", expected an IANA zone",
+        "spec.schedules[0].timeZone: \"Europe/Prag\", expected an IANA time zone",
     ),
     (
         |it| it["spec"]["schedules"][0]["schedule"] = json!("0 10 31 2 *"),
-        "spec.schedules[0].schedule: \"0 10 31 2 *\", expected a schedule that some day fits",
+        "spec.schedules[0].schedule: \"0 10 31 2 *\", expected a schedule that matches at least one date",
     ),
     (
         |it| it["spec"]["schedules"][0]["schedule"] = json!("0 10 * *"),
@@ -102,7 +102,7 @@ const REFUSED: [Row; 24] = [
     ),
     (
         |it| it["spec"]["workload"] = json!({"kind": "StatefulSet", "name": "pg"}),
-        "either a database or a workload",
+        "exactly one of database and workload",
     ),
     (
         |it| {
@@ -110,15 +110,15 @@ const REFUSED: [Row; 24] = [
             it["spec"]["workload"] = database.unwrap();
             it["spec"]["backup"] = json!({"before": "IfStale"});
         },
-        "expected nothing beside a workload, for only a database has backups",
+        "expected no backup settings with a workload, because only databases have backups",
     ),
     (
         |it| it["spec"]["native"] = json!({"podDelete": {}}),
-        "spec: both, expected either template or native",
+        "spec: both, expected exactly one of template and native",
     ),
     (
         |it| drop(it["spec"].as_object_mut().unwrap().remove("template")),
-        "spec: neither, expected either template or native",
+        "spec: neither, expected exactly one of template and native",
     ),
     (
         |it| it["spec"]["template"]["spec"]["action"] = json!("pod-failure"),
@@ -132,21 +132,21 @@ const REFUSED: [Row; 24] = [
         |it| {
             it["spec"]["template"] = json!({"apiVersion": "v1", "kind": "ConfigMap", "data": {}});
         },
-        "ConfigMap cannot be told which pods to hit",
+        "ConfigMap cannot be pinned to specific pods",
     ),
     (
         |it| {
             it["spec"]["template"] =
                 json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule", "spec": {}});
         },
-        "Schedule cannot be told which pods to hit",
+        "Schedule cannot be pinned to specific pods",
     ),
     (
         |it| {
             it["spec"]["template"] =
                 json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow", "spec": {}});
         },
-        "Workflow cannot be told which pods to hit",
+        "Workflow cannot be pinned to specific pods",
     ),
     (|it| it["spec"]["hypotesis"] = json!("x"), "hypotesis"),
     (
@@ -155,11 +155,11 @@ const REFUSED: [Row; 24] = [
     ),
     (
         |it| it["spec"]["recovery"] = json!({"deadline": "0s"}),
-        "spec.recovery.deadline: \"0s\", expected a time above zero",
+        "spec.recovery.deadline: \"0s\", expected a positive duration",
     ),
     (
         |it| it["spec"]["recovery"] = json!({"deadline": "30s", "poll": "30s"}),
-        "spec.recovery.poll: \"30s\", expected a time above zero and below the deadline",
+        "spec.recovery.poll: \"30s\", expected a positive duration shorter than the deadline",
     ),
     (
         |it| it["spec"]["safety"] = json!({"probes": [{"name": "a"}]}),
@@ -169,11 +169,11 @@ const REFUSED: [Row; 24] = [
         |it| {
             it["spec"]["safety"] = json!({"probes": [{"name": "a", "http": {"url": "db:80"}}]});
         },
-        "spec.safety.probes[0].http.url: \"db:80\", expected an address that begins with http:// or https://",
+        "spec.safety.probes[0].http.url: \"db:80\", expected a URL that starts with http:// or https://",
     ),
     (
         |it| it["spec"]["safety"] = json!({"circuitBreakers": [{"name": "a", "prometheus": {"url": "http://p", "query": "up"}}]}),
-        "a bound: over or under",
+        "at least one of over and under",
     ),
     (
         |it| it["spec"]["safety"] = json!({"probes": [{"name": "a", "htpp": {}}]}),
@@ -190,30 +190,30 @@ fn what_cannot_run_is_refused_with_its_field() {
     }
 }
 
-/// What is changed in a probe.
+/// A change to a valid probe.
 type Change = fn(&mut Value);
 
-/// A probe that looks at a condition of a kind of this API version.
+/// Returns a condition probe for a Pod with the given `apiVersion`.
 fn condition(version: &str) -> Value {
     json!({"name": "a",
         "condition": {"apiVersion": version, "kind": "Pod", "name": "pg-0", "type": "Ready"}})
 }
 
-/// A probe of an experiment, and what is said to it.
+/// Changes to a probe, each with the expected validation result.
 const PROBES: [(Change, &str); 20] = [
     (|_| {}, "accepted"),
     (
         |it| it["maxFailedPercent"] = json!(101),
-        ".maxFailedPercent: 101, expected a share from 0 to 100",
+        ".maxFailedPercent: 101, expected a percentage from 0 to 100",
     ),
     (
         |it| it["interval"] = json!("99ms"),
-        ".interval: \"99ms\", expected a time of at least \"100ms\"",
+        ".interval: \"99ms\", expected a duration of at least \"100ms\"",
     ),
     (|it| it["interval"] = json!("100ms"), "accepted"),
     (
         |it| it["timeout"] = json!("6s"),
-        ".timeout: \"6s\", expected a time above zero, and no longer than the interval",
+        ".timeout: \"6s\", expected a positive duration no longer than the interval",
     ),
     (
         |it| it["timeout"] = json!("0s"),
@@ -222,7 +222,7 @@ const PROBES: [(Change, &str); 20] = [
     (|it| it["timeout"] = json!("5s"), "accepted"),
     (
         |it| it["over"] = json!("4s"),
-        ".over: \"4s\", expected a time from the interval to \"1h\"",
+        ".over: \"4s\", expected a duration between the interval and \"1h\"",
     ),
     (|it| it["over"] = json!("5s"), "accepted"),
     (|it| it["over"] = json!("1h"), "accepted"),
@@ -238,7 +238,7 @@ const PROBES: [(Change, &str); 20] = [
     ),
     (
         |it| it["name"] = json!(""),
-        ".name: \"\", expected a name of its own",
+        ".name: \"\", expected a unique, non-empty name",
     ),
     (
         |it| it["tcp"]["host"] = json!(""),
@@ -294,9 +294,10 @@ fn circuit_breakers_and_the_probes_beside_them_have_names_of_their_own() {
             it["spec"][list]["probes"] = json!([probe]);
         })
     };
-    let expected = "spec.safety.circuitBreakers[0].name: \"a\", expected a name of its own";
+    let expected = "spec.safety.circuitBreakers[0].name: \"a\", expected a unique, non-empty name";
     assert!(beside("safety").contains(expected), "{}", beside("safety"));
-    // What ends a run is asked while it runs: the others have other times.
+    // Circuit breakers and safety probes run together during the fault. Other probes run in other
+    // phases, so they may reuse the name.
     assert_eq!(beside("recovery"), "accepted");
 }
 
@@ -317,7 +318,7 @@ fn natives_say_what_they_take_and_for_how_long() {
         ),
         (
             json!({"partition": {"duration": "0s"}}),
-            "spec.native.partition.duration: \"0s\", expected a time above zero",
+            "spec.native.partition.duration: \"0s\", expected a positive duration",
         ),
         (json!({}), "exactly one of podDelete"),
         (
@@ -403,7 +404,7 @@ fn a_pinned_object_names_its_victims_and_its_run() {
             .map(|it| it["value"].clone())
     };
     assert_eq!(value("TARGET_PODS"), Some(json!("pg-1")));
-    // One round: each would choose again.
+    // Only one round, because each round would select its targets again.
     assert_eq!(value("CHAOS_INTERVAL"), Some(json!("60")));
     assert_eq!(value("FORCE"), Some(json!("false")));
 }
@@ -454,7 +455,7 @@ fn every_kind_that_selects_pods_is_pinned_to_them_alone() {
 
 #[test]
 fn what_cannot_be_told_names_is_not_pinned() {
-    // This fault of Litmus selects by the first label alone, whatever pods are named.
+    // This Litmus fault selects by the first label only, and ignores the named pods.
     let mut partition = engine();
     partition["spec"]["experiments"][0]["name"] = json!("pod-network-partition");
     let error = pinned(&partition).unwrap_err();
@@ -509,7 +510,7 @@ fn a_run_stays_where_its_template_is_aimed() {
             &["pg-0", "pg-1", "pg-2"],
             2,
         ),
-        // Nobody is chosen at the far end of the traffic.
+        // Victims are not selected from the `target` side of the traffic.
         (delay.clone(), &["pg-1"], 1),
         (node, &["pg-2"], 1),
     ];
@@ -527,7 +528,7 @@ fn a_run_stays_where_its_template_is_aimed() {
     assert_eq!(
         *far,
         delay["spec"]["target"].take(),
-        "the far end stays as it is written"
+        "spec.target must be left unchanged"
     );
 }
 

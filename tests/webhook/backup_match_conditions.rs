@@ -1,5 +1,5 @@
-//! What match conditions keep away from the webhook that gives backups would be given none, and nobody
-//! would be told anything.
+//! Checks that requests filtered out by the `matchConditions` of the mutating webhook would get
+//! neither a patch nor a warning.
 
 use firebreak::backup::{Defaults, Known, Schema, inject};
 use firebreak::manifests::backups::injections;
@@ -11,14 +11,13 @@ use serde_json::{Value, json};
 use crate::backup::spec::{World, object, operators, schema};
 use crate::webhook::match_conditions::holds;
 
-/// A change of a database.
+/// A change to a database object.
 type Change = fn(&mut Value);
 
 const ENGINEER: &str = "engineer";
 const OPERATOR: &str = "system:serviceaccount:pxc:percona-xtradb-cluster-operator";
 
-/// Who writes a database, what they change in it, and whether that is put before the webhook when it is
-/// created, and when it is written again.
+/// User, change, and whether the request reaches the webhook on CREATE and on UPDATE.
 const WRITES: &[(&str, Change, [bool; 2])] = &[
     (ENGINEER, |_| {}, [true, false]),
     (
@@ -70,7 +69,7 @@ fn database() -> Object {
     )
 }
 
-/// Whether a request passes the conditions of the webhook that is for it.
+/// Whether the request satisfies all match conditions of the webhook for its operation.
 fn reaches(request: &Request, operation: &str) -> bool {
     let configuration = injections(Conditions::Known);
     let mut webhooks = configuration["webhooks"].as_array().unwrap().iter();
@@ -82,7 +81,7 @@ fn reaches(request: &Request, operation: &str) -> bool {
     texts.all(|text| holds(text, request, operation))
 }
 
-/// Whether nothing comes of a request, and nothing is said.
+/// Whether the request gets neither a patch nor a warning.
 fn is_silent(request: &Request) -> bool {
     let defaults = object(
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",

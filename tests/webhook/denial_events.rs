@@ -1,4 +1,4 @@
-//! What people see of denials in their namespaces: an Event for each cause, however often it comes.
+//! Events for denials: one per cause, however often it recurs.
 
 use firebreak::cli::examples;
 use firebreak::inventory::{Inventory, Origin};
@@ -14,7 +14,7 @@ use crate::support::fake_api::FakeApi;
 
 const EVENTS: &str = "/apis/events.k8s.io/v1/namespaces/percona/events";
 
-/// Somebody kills every member of a database.
+/// Returns a request that kills every member of a database.
 fn kill(name: &str) -> Request {
     let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": name, "namespace": "percona"},
@@ -23,7 +23,7 @@ fn kill(name: &str) -> Request {
     Request::create(Object::new(object).unwrap(), User::named("engineer"))
 }
 
-/// The Events that were made, and the changes of them.
+/// Returns the created Events and the updates to them.
 fn written(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
     let writes = api.writes().into_iter();
     let here = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
@@ -62,7 +62,7 @@ async fn one_cause_has_one_event_however_often_it_comes() {
     assert!(note.starts_with("denied for engineer: "), "{note}");
     assert!(
         (1..=7).contains(&changed.len()),
-        "{} in 160 s",
+        "{} updates in 160s",
         changed.len()
     );
     assert_eq!(changed.last().unwrap()["series"]["count"], 100);
@@ -70,7 +70,7 @@ async fn one_cause_has_one_event_however_often_it_comes() {
     assert_eq!(
         written(&api).1.len(),
         changed.len(),
-        "nothing new, nothing written"
+        "no writes are expected without new denials"
     );
     drop(denials);
     work.await.unwrap();

@@ -1,4 +1,4 @@
-//! How often exemptions are used: what counts, and that nothing is lost where several write.
+//! Usage counts of Exemptions: which requests count, and that concurrent writers lose no updates.
 
 use std::time::Duration;
 
@@ -26,7 +26,7 @@ fn now() -> Timestamp {
     "2026-11-21T10:00:00Z".parse().unwrap()
 }
 
-/// An API server with the exemption, of which the leader has said that it holds.
+/// Returns an API server with the Exemption, which the leader has marked as active.
 fn api() -> FakeApi {
     let api = FakeApi::default();
     let mut exemption = exemption();
@@ -39,7 +39,7 @@ fn status(api: &FakeApi) -> Value {
     api.get(DRILL).unwrap()["status"].clone()
 }
 
-/// Somebody kills both pods of a shop in which one may be hit.
+/// Returns a request that kills both pods in `shop`, where the limit is one, and its verdict.
 fn kill() -> (Request, Verdict) {
     let object = |value: Value| Object::new(value).unwrap();
     let pod = |name: &str| {
@@ -60,7 +60,7 @@ fn kill() -> (Request, Verdict) {
     (request, verdict)
 }
 
-/// A counter that is at work.
+/// Starts a usage counter with its background task.
 fn counter(api: &FakeApi) -> Uses {
     let (uses, work) = Uses::of(api.client());
     tokio::spawn(work);
@@ -102,7 +102,7 @@ async fn what_admits_nothing_does_not_count() {
         ..verdict.clone()
     };
     uses.count(&request, &denied, now());
-    let plain = Verdict::passed(&request, "it is none");
+    let plain = Verdict::passed(&request, "not a chaos object");
     uses.count(&request, &plain, now());
     request.dry_run = true;
     uses.count(&request, &verdict, now());

@@ -1,5 +1,5 @@
-//! What match conditions keep away from the webhook would pass before anything is looked up, and
-//! every injection reaches it.
+//! Checks that `matchConditions` only filter out requests that the webhook would allow without any
+//! lookup, and that every injection reaches the webhook.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -52,13 +52,10 @@ fn conditions_keep_away_only_what_passes_unseen() {
                 kept.insert((entry.name, only));
             }
         }
-        assert!(
-            reached < 2,
-            "{what} is put before the webhook {reached} times"
-        );
+        assert!(reached < 2, "{what} reaches the webhook {reached} times");
         assert!(
             reached == 1 || passes_unseen(&request),
-            "{what} is kept away, but {:?}",
+            "{what} is filtered out, but is classified as {:?}",
             occasion(&request, Accounts::BUILT_IN)
         );
         asked += reached;
@@ -68,7 +65,10 @@ fn conditions_keep_away_only_what_passes_unseen() {
     for entry in ENTRIES {
         for condition in entry.conditions {
             let used = (entry.name, condition.name());
-            assert!(kept.contains(&used), "{used:?} alone keeps nothing away");
+            assert!(
+                kept.contains(&used),
+                "{used:?} is never the only condition that filters out a request"
+            );
         }
     }
 }
@@ -91,8 +91,8 @@ fn every_recorded_injection_reaches_the_webhook() {
 
 #[test]
 fn what_is_being_deleted_goes_although_nobody_answers() {
-    let all = written(|change| change == "leaving as it was");
-    let leaving = all.filter(|(what, _)| what.contains(", leaving as it was, "));
+    let all = written(|change| change == "terminating, spec unchanged");
+    let leaving = all.filter(|(what, _)| what.contains(", terminating, spec unchanged, "));
     let mut policies = 0;
     for (what, request) in leaving {
         let waits = |entry: &&Entry| {
@@ -101,7 +101,7 @@ fn what_is_being_deleted_goes_although_nobody_answers() {
         };
         let mut closed = ENTRIES.iter().filter(|it| it.closed);
         let waiting = closed.find(|it| matches(it, &request) && waits(it));
-        assert!(waiting.is_none(), "{what} waits for {waiting:?}");
+        assert!(waiting.is_none(), "{what} is blocked by {waiting:?}");
         policies += usize::from(request.target.group == "firebreak.dev");
     }
     assert!(policies > 0);
@@ -142,12 +142,15 @@ fn deletions_that_are_kept_away_pass_unseen() {
     for removal in DELETIONS {
         for condition in removal.conditions {
             let used = (removal.name, condition.name());
-            assert!(kept.contains(&used), "{used:?} alone keeps nothing away");
+            assert!(
+                kept.contains(&used),
+                "{used:?} is never the only condition that filters out a request"
+            );
         }
     }
 }
 
-/// In how many entries a request arrives.
+/// Returns the number of webhook entries that the request reaches.
 fn reached(request: &Request, what: &str) -> usize {
     let matching = ENTRIES.iter().filter(|it| matches(it, request));
     let all = |it: &&Entry| {
@@ -158,7 +161,7 @@ fn reached(request: &Request, what: &str) -> usize {
     matching.filter(all).count()
 }
 
-/// Whether the rules of an entry are about a request.
+/// Whether the rules of a webhook entry match the request.
 fn matches(entry: &Entry, request: &Request) -> bool {
     let rows = of_kind(&request.target.group, &request.target.kind);
     let guarded = rows.iter().any(|row| entry.guards.contains(&row.guard));
@@ -174,7 +177,7 @@ fn verb(request: &Request) -> &'static str {
     }
 }
 
-/// Expressions that were asked before. There are few, and thousands of requests.
+/// Cache of compiled expressions. A few expressions are evaluated for thousands of requests.
 static READ: Mutex<BTreeMap<String, Arc<Question>>> = Mutex::new(BTreeMap::new());
 
 fn read(expression: &str) -> Arc<Question> {
@@ -188,17 +191,18 @@ fn read(expression: &str) -> Arc<Question> {
     question
 }
 
-/// Whether a condition holds; one that errs is worse than one that does not.
+/// Evaluates a match condition. Panics if it fails, because an error is worse than `false`.
 pub(crate) fn holds(expression: &str, request: &Request, what: &str) -> bool {
-    let inventory = Inventory::unlisted("there is none");
-    let unknown = "not asked for".to_owned();
+    let inventory = Inventory::unlisted("no cluster in this test");
+    let unknown = "not needed by match conditions".to_owned();
     let now = Timestamp::UNIX_EPOCH;
     let facts = Facts::new(
         (request, &inventory, now),
         Err(unknown.clone()),
         Err(unknown),
     );
-    // Only the API server has an authorizer. Here the default accounts of the tools may delete pods, and no others.
+    // Only the API server has an authorizer. Here, only the default ServiceAccounts of the chaos
+    // tools may delete pods.
     let is_authorized = Accounts::BUILT_IN.is_tool(&request.user).to_string();
     let check = "authorizer.group('').resource('pods').check('delete').allowed()";
     match read(&expression.replace(check, &is_authorized)).answer(&facts) {
@@ -207,7 +211,7 @@ pub(crate) fn holds(expression: &str, request: &Request, what: &str) -> bool {
     }
 }
 
-/// Whether a request passes before anything is looked up.
+/// Whether the webhook allows the request without any lookup.
 fn passes_unseen(request: &Request) -> bool {
     let none = |reading: Result<Option<_>, _>| matches!(reading, Ok(None));
     match occasion(request, Accounts::BUILT_IN) {
@@ -220,14 +224,14 @@ fn passes_unseen(request: &Request) -> bool {
     }
 }
 
-/// Whether what an object is read into does not depend on others.
+/// Whether the object can be interpreted without reference to other objects.
 fn foreign(object: &Object) -> bool {
     let rows = of_kind(&object.reference().group, &object.reference().kind);
     rows.iter().all(|row| row.guard == Guard::Foreign)
 }
 
-/// Every object that we show, written and changed by all who write in a cluster, with the changes that are wanted. There
-/// are too many to have them all at once.
+/// Generates a CREATE and the `wanted` UPDATEs of every sample object, for every type of user. The
+/// iterator is lazy because there are too many requests to hold in memory.
 fn written(wanted: fn(&str) -> bool) -> impl Iterator<Item = (String, Request)> {
     shown().into_iter().flat_map(move |(file, object)| {
         let mut changes = changes(&object);
@@ -256,7 +260,7 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
         Object::new(value).unwrap()
     };
     vec![
-        ("as it was", changed(|_| {})),
+        ("unchanged", changed(|_| {})),
         (
             "labelled",
             changed(|it| it["metadata"]["labels"]["kube-monkey/mtbf"] = json!("1")),
@@ -278,14 +282,14 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
             changed(|it| it["spec"]["taints"] = json!([{"key": "x", "effect": "NoExecute"}])),
         ),
         (
-            "leaving as it was",
+            "terminating, spec unchanged",
             changed(|it| {
                 it["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
                 it["metadata"]["labels"]["kube-monkey/mtbf"] = json!("1");
             }),
         ),
         (
-            "leaving",
+            "terminating",
             changed(|it| {
                 it["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
                 it["spec"]["replicas"] = json!(8);
@@ -294,13 +298,13 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
             }),
         ),
         (
-            "with other books",
+            "status changed",
             changed(|it| it["status"]["phase"] = json!("x")),
         ),
     ]
 }
 
-/// The objects of the examples and of their cluster, and some of kinds that they have none of.
+/// Returns the objects of the examples and their cluster, plus samples of kinds that they lack.
 fn shown() -> Vec<(String, Object)> {
     let files = sources("examples").into_iter();
     let files = files.filter(|it| {
@@ -348,7 +352,7 @@ fn shown() -> Vec<(String, Object)> {
     all
 }
 
-/// Pods taken away by all who do.
+/// Returns pod deletions and evictions by every type of user.
 fn removals() -> Vec<(String, Request)> {
     let pod = |metadata: Value| {
         Object::new(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata})).unwrap()

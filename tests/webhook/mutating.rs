@@ -1,5 +1,5 @@
-//! The webhook that gives databases backups, without a socket: what it asks of the API server, and what it
-//! answers when that is slow, away or knows nothing.
+//! Tests the mutating webhook without a socket: the lookups it makes, and its response when the API
+//! server is slow, unreachable or lacks an object.
 
 use std::sync::Arc;
 
@@ -43,13 +43,13 @@ spec.backup.pitr.enabled: boolean
 spec.backup.pitr.storageName: string
 spec.backup.pitr.timeBetweenUploads: number";
 
-/// What is known of a cluster.
+/// View source that provides only the backup cache.
 struct Seen(Arc<Beside>);
 
 impl Outlook for Seen {
     fn view(&self, _: jiff::Timestamp) -> View {
         View {
-            inventory: Arc::new(Inventory::unlisted("nobody looks")),
+            inventory: Arc::new(Inventory::unlisted("no inventory in this test")),
             policies: Arc::new(PolicySet::default()),
         }
     }
@@ -59,7 +59,7 @@ impl Outlook for Seen {
     }
 }
 
-/// BackupDefaults for every PerconaXtraDBCluster.
+/// Returns BackupDefaults that apply to every PerconaXtraDBCluster.
 fn defaults(name: &str) -> Value {
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
     "metadata": {"name": name, "generation": 3},
@@ -86,7 +86,7 @@ fn definition(schema: &Value) -> Value {
             {"name": "v1", "served": true, "schema": {"openAPIV3Schema": schema}}]}}]})
 }
 
-/// An API server with all that a PerconaXtraDBCluster in namespace shop needs.
+/// Returns an API server with everything that a PerconaXtraDBCluster in namespace `shop` needs.
 fn api() -> FakeApi {
     let api = FakeApi::default();
     let shop = json!({"items": [{"metadata": {"name": "shop"}}]});
@@ -129,7 +129,7 @@ async fn send(giver: &Arc<Giver>, body: &Value) -> (StatusCode, Value) {
     (status, serde_json::from_slice(&body).unwrap_or_default())
 }
 
-/// The answer to somebody who creates the database.
+/// Sends a CREATE review for the database, and returns the response.
 async fn asked(giver: &Arc<Giver>) -> Value {
     let (status, answer) = send(giver, &review("CREATE", &database())).await;
     assert_eq!(status, StatusCode::OK);
@@ -167,7 +167,11 @@ async fn a_database_gets_backups_as_a_patch() {
     let audit = &response["auditAnnotations"];
     assert_eq!(audit["defaults"], "default");
     assert_eq!(audit["added"], paths.join(", "));
-    assert_eq!(asked(&giver).await, response, "the same each time");
+    assert_eq!(
+        asked(&giver).await,
+        response,
+        "repeated requests must get the same response"
+    );
 }
 
 #[tokio::test]
@@ -189,7 +193,7 @@ async fn what_is_missing_is_said_and_nothing_is_added() {
         giver(&api, &beside(&[defaults("default")]))
     };
     let response = asked(&absent(SECRET)).await;
-    assert!(warning(&response).contains("is not there"), "{response}");
+    assert!(warning(&response).contains("does not exist"), "{response}");
     assert!(
         response["auditAnnotations"]["left"]
             .as_str()
@@ -197,10 +201,10 @@ async fn what_is_missing_is_said_and_nothing_is_added() {
             .starts_with("Secret: ")
     );
     let response = asked(&absent(DEFINITION)).await;
-    assert!(warning(&response).contains("the schema of PerconaXtraDBCluster cannot be read"));
+    assert!(warning(&response).contains("the CRD schema of PerconaXtraDBCluster is unavailable"));
     let response = asked(&absent(NAMESPACE)).await;
     assert!(
-        warning(&response).contains("namespace \"shop\" is not known"),
+        warning(&response).contains("namespace \"shop\" is unknown"),
         "{response}"
     );
     let none = giver(&api(), &beside(&[]));
@@ -217,7 +221,7 @@ async fn an_api_server_that_does_not_answer_holds_up_no_database() {
     api.set_away(true);
     let begun = tokio::time::Instant::now();
     let response = asked(&giver).await;
-    assert!(warning(&response).contains("is not known"), "{response}");
+    assert!(warning(&response).contains("is unknown"), "{response}");
     assert!(begun.elapsed().as_millis() <= 2100, "{:?}", begun.elapsed());
     api.set_away(false);
     patch(&asked(&giver).await);
@@ -229,7 +233,7 @@ async fn a_definition_that_changes_is_read_again() {
     let giver = giver(&api, &beside(&[defaults("default")]));
     let other = schema("spec.pxc.size: integer").unwrap();
     api.put(DEFINITION, Some(definition(&other)));
-    assert!(warning(&asked(&giver).await).contains("does not name it"));
+    assert!(warning(&asked(&giver).await).contains("not in the CRD schema"));
     api.put(DEFINITION, Some(definition(&schema(SCHEMA).unwrap())));
     patch(&asked(&giver).await);
 }
@@ -260,7 +264,7 @@ async fn the_operator_is_not_told_anything() {
     assert!(answer["response"]["warnings"].is_null());
 }
 
-/// The answer of the webhook that validates.
+/// Returns the response of the validating webhook.
 async fn validated(beside: &Arc<Beside>, object: &Value) -> Value {
     let seen = Seen(Arc::clone(beside));
     let guard = Guard::new(Arc::new(seen), Arc::new(jiff::Timestamp::now));
@@ -309,7 +313,7 @@ async fn backup_defaults_that_cannot_be_used_are_refused() {
         "1 to 1000",
     )
     .await;
-    // The same databases as those that are there.
+    // Overlaps with the existing BackupDefaults.
     refused(
         "/spec/appliesTo/databases",
         json!(["PerconaXtraDBCluster"]),
@@ -318,7 +322,10 @@ async fn backup_defaults_that_cannot_be_used_are_refused() {
     )
     .await;
     let response = validated(&there, &defaults("default")).await;
-    assert_eq!(response["allowed"], true, "an update of itself: {response}");
+    assert_eq!(
+        response["allowed"], true,
+        "an update must not conflict with its own old version: {response}"
+    );
     let mut more = defaults("more");
     more["spec"]["appliesTo"]["databases"] = json!(["Cluster"]);
     assert_eq!(validated(&there, &more).await["allowed"], true);

@@ -1,5 +1,5 @@
-//! Reviews that are recorded: judged again they get the same answer, bit for bit, and no more is kept than may be.
-//! `UPDATE=1` records those anew that `docs/replay.md` shows.
+//! Recording of admission reviews. A replay gives exactly the same response, and recordings stay
+//! within their limits. `UPDATE=1` re-records the reviews that `docs/replay.md` shows.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -36,10 +36,10 @@ use crate::support::shop::assert_ends;
 use crate::support::source::root;
 use crate::webhook::validating::send;
 
-/// Where the reviews are that the documentation shows.
+/// Directory of the recorded reviews that the documentation shows.
 const SHOWN: &str = "tests/data/recorded";
 
-/// A cluster that knows what it is made of, with the policies that we ship.
+/// Returns a view that retains its source objects for recording, with the default policies.
 fn view(world: Vec<Object>) -> View {
     let mut cluster = Cluster::recording();
     let policies_of = Reader::default().read_text("policies", DEFAULT_POLICIES);
@@ -53,7 +53,7 @@ fn view(world: Vec<Object>) -> View {
     }
 }
 
-/// The cluster in which the traffic of chaos tools was recorded.
+/// Returns the cluster in which the traffic of the chaos tools was recorded.
 fn pxc() -> Vec<Object> {
     let list: Value =
         serde_json::from_str(include_str!("../data/worlds/pxc-cluster1.json")).unwrap();
@@ -69,7 +69,7 @@ fn into(folder: &Path) -> Recording {
     }
 }
 
-/// Sends a review to a guard that records it, and waits until that is done; answers what was answered.
+/// Sends a review to a recording webhook, waits until it is recorded, and returns the response.
 async fn ask(view: &View, recording: &Recording, (review, now): (&Value, Timestamp)) -> Value {
     let (recorder, work) = Recorder::of(recording.clone());
     let guard = Guard {
@@ -77,7 +77,7 @@ async fn ask(view: &View, recording: &Recording, (review, now): (&Value, Timesta
         ..Guard::new(Arc::new(view.clone()), Arc::new(move || now))
     };
     let (_, body) = send(Arc::new(guard), review.to_string()).await;
-    // The guard is gone, so that the work has an end.
+    // The webhook has been dropped, so the recorder task terminates.
     work.await;
     let mut answer: Value = serde_json::from_str(&body).unwrap();
     answer["response"].take()
@@ -93,13 +93,13 @@ fn pages(folder: &Path) -> Vec<Page> {
     paths.iter().map(page).collect()
 }
 
-/// The reviews of the examples.
+/// Returns the reviews of the examples.
 fn examples_of() -> Vec<Value> {
     let examples = examples::examples().unwrap().into_iter();
     examples.map(|it| it.review).collect()
 }
 
-/// What was recorded of the traffic of chaos tools.
+/// Returns the recorded traffic of the chaos tools.
 fn traffic() -> Vec<Value> {
     let files = crate::judge::recorded_traffic::recorded().into_iter();
     files
@@ -107,7 +107,7 @@ fn traffic() -> Vec<Value> {
         .collect()
 }
 
-/// Has all of these reviews answered and recorded, each under a uid of its own; how many were.
+/// Sends and records the reviews, each with a unique UID. Returns the number of recordings.
 async fn record_all(world: Vec<Object>, reviews: Vec<Value>, recording: &Recording) -> usize {
     let view = view(world);
     let mut answers = Vec::new();
@@ -127,7 +127,7 @@ async fn record_all(world: Vec<Object>, reviews: Vec<Value>, recording: &Recordi
     assert_eq!(
         pages.len(),
         judged.count(),
-        "all that is judged is recorded"
+        "every judged review must be recorded"
     );
     pages.len()
 }
@@ -156,9 +156,9 @@ async fn every_answer_follows_from_what_is_recorded_bit_for_bit() {
             .count();
         assert!(
             whole * 10 < count,
-            "{whole} of {count} took the whole cluster"
+            "{whole} of {count} recordings contain the whole cluster"
         );
-        let told = format!("{count} recorded: {count} with the same answer, 0 with another\n");
+        let told = format!("{count} recorded: {count} unchanged, 0 changed\n");
         let ended = replay(&[&recording.folder.display().to_string()]);
         assert_ends(&ended, 0, &[&told]);
     }
@@ -172,7 +172,7 @@ async fn what_is_denied_for_want_of_policies_that_were_seen_follows_from_what_is
         cluster.put(object);
     }
     let seen = cluster.inventory();
-    let unseen = Inventory::unlisted("pods was last seen 5m ago");
+    let unseen = Inventory::unlisted("the pod cache has been stale for 5m");
     let view = View {
         inventory: unseen.made_of(seen.excerpts().cloned()).into(),
         policies: policies(&cluster).outdated().into(),
@@ -181,7 +181,7 @@ async fn what_is_denied_for_want_of_policies_that_were_seen_follows_from_what_is
     let recording = into(&folder.path().join("reviews"));
     let answer = ask(&view, &recording, (&denied(), examples::now())).await;
     assert_eq!(answer["allowed"], false);
-    let told = "1 recorded: 1 with the same answer, 0 with another\n";
+    let told = "1 recorded: 1 unchanged, 0 changed\n";
     let ended = replay(&[&recording.folder.display().to_string()]);
     assert_ends(&ended, 0, &[told]);
 }
@@ -208,7 +208,7 @@ async fn what_is_denied_becomes_a_test_that_passes_at_once() {
     assert_ends(
         &unknown,
         2,
-        &["--case \"nobody\", expected the uid of a review that is there"],
+        &["--case \"nobody\": review not found, expected a UID listed by `firebreak replay`"],
     );
 }
 
@@ -242,11 +242,7 @@ async fn what_others_had_been_promised_is_recorded_too() {
     work.await;
     let pages = pages(folder.path());
     assert_eq!((pages.len(), &pages[0].beyond), (1, &None));
-    assert_ends(
-        &folder.run(&["replay", "."]),
-        0,
-        &["1 with the same answer"],
-    );
+    assert_ends(&folder.run(&["replay", "."]), 0, &["1 unchanged"]);
 }
 
 #[tokio::test]
@@ -270,7 +266,7 @@ async fn with_other_policies_it_is_told_what_would_have_been_different() {
         &[
             "  -Deny\n",
             "  +Allow\n",
-            "1 recorded: 0 with the same answer, 1 with another\n",
+            "1 recorded: 0 unchanged, 1 changed\n",
         ],
     );
     folder.add("reviews/other.json", "{}");
@@ -296,19 +292,19 @@ fn where_no_review_can_be_judged_again_nothing_passes() {
         .collect();
     for (number, text) in texts.iter().enumerate() {
         let mut page: Value = serde_json::from_str(text).unwrap();
-        page["beyond"] = json!("what is reserved could not be read");
+        page["beyond"] = json!("the reservations could not be read");
         folder.add(&format!("reviews/{number}.json"), &page.to_string());
     }
-    let none = "2 recorded: 0 with the same answer, 0 with another, 2 not judged again\n";
+    let none = "2 recorded: 0 unchanged, 0 changed, 2 not replayed\n";
     assert_ends(&folder.run(&["replay", "reviews"]), 2, &[none]);
     folder.add("reviews/judged.json", &texts[0]);
-    let one = "3 recorded: 1 with the same answer, 0 with another, 2 not judged again\n";
+    let one = "3 recorded: 1 unchanged, 0 changed, 2 not replayed\n";
     assert_ends(&folder.run(&["replay", "reviews"]), 0, &[one]);
     let missing = folder.run(&["replay", "reviews", "reviews/other.json"]);
-    assert_ends(&missing, 2, &["\"reviews/other.json\" is not there"]);
+    assert_ends(&missing, 2, &["\"reviews/other.json\" does not exist"]);
 }
 
-/// A review of somebody who kills every member of a database.
+/// Returns a review that kills every member of a database.
 fn denied() -> Value {
     let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill-all", "namespace": "percona"},
@@ -317,7 +313,7 @@ fn denied() -> Value {
     examples::review(&Object::new(object).unwrap(), "kill-all")
 }
 
-/// The bytes of every file of a folder, in order of their names.
+/// Returns the size of each file in a directory, sorted by name.
 fn sizes(folder: &Path) -> Vec<u64> {
     let files = fs::read_dir(folder).unwrap().map(|it| it.unwrap());
     let mut files: Vec<_> = files
@@ -338,7 +334,7 @@ async fn the_oldest_make_way_and_what_was_begun_by_one_who_died_is_removed() {
         ask(&view, &recording, (&denied(), now)).await;
         let sizes = sizes(folder.path());
         if round == 0 {
-            assert_eq!(sizes.len(), 1, "the half is gone");
+            assert_eq!(sizes.len(), 1, "the partial file must be removed");
             recording.most = sizes[0] * 7 / 2;
         }
         assert!(sizes.iter().sum::<u64>() <= recording.most);
@@ -355,7 +351,7 @@ async fn the_oldest_make_way_and_what_was_begun_by_one_who_died_is_removed() {
     }
 }
 
-/// How many reviews could not be recorded in this process.
+/// Whether recording a review has failed in this process.
 fn failed() -> bool {
     let failed = "firebreak_recorded_reviews_total{outcome=\"Failed\"}";
     metrics().page().contains(failed)
@@ -363,7 +359,7 @@ fn failed() -> bool {
 
 #[tokio::test]
 async fn where_nothing_can_be_written_answers_are_given_and_it_goes_on_when_there_is_room_again() {
-    let folder = Folder::with(&[("reviews", "a file where the folder should be")]);
+    let folder = Folder::with(&[("reviews", "a file in place of the directory")]);
     let taken = folder.path().join("reviews");
     let (recorder, work) = Recorder::of(into(&taken));
     let work = tokio::spawn(work);
@@ -387,7 +383,7 @@ async fn where_nothing_can_be_written_answers_are_given_and_it_goes_on_when_ther
     assert_eq!(pages(&taken).len(), 1);
 }
 
-/// Every word of the texts in a value.
+/// Returns all alphanumeric tokens in the strings of a JSON value.
 fn words(value: &Value) -> BTreeSet<String> {
     let (mut found, mut waiting) = (BTreeSet::new(), vec![value]);
     while let Some(value) = waiting.pop() {
@@ -425,7 +421,8 @@ async fn with_hashed_names_none_is_left_and_the_decision_is_the_same() {
         assert_eq!(hashed.beyond, None, "{}", plain.uid);
         let allowed = |page: &Page| page.review["response"]["allowed"].clone();
         assert_eq!(allowed(plain), allowed(hashed), "{}", plain.uid);
-        // In the response are sentences of ours, whose words others may have as names.
+        // The response contains firebreak's own messages, whose words may coincide with object
+        // names.
         let mut written = serde_json::to_value(hashed).unwrap();
         let response = words(&written["review"]["response"].take());
         let left = words(&written);

@@ -1,5 +1,5 @@
-//! Reservations over a store in memory: what is admitted at once never breaches together, whoever is
-//! stopped in the middle.
+//! Tests reservations against an in-memory ledger store. Concurrently admitted experiments never
+//! violate a policy together, even if a replica stops midway.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -23,10 +23,10 @@ use serde_json::{Value, json};
 use crate::server::metrics::counted;
 use crate::support::fake_api::FakeApi;
 
-/// The pods of the one StatefulSet, and how many of them have to stay healthy.
+/// Number of pods in the StatefulSet. `MIN_HEALTHY` of them must stay healthy.
 const PODS: usize = 6;
 const KEPT: usize = 3;
-/// So many experiments of one pod each fit beside each other.
+/// Number of single-pod experiments that can run concurrently.
 const LIMIT: usize = PODS - KEPT;
 
 fn now() -> Timestamp {
@@ -37,7 +37,8 @@ fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
-/// A StatefulSet of which the first `ready` pods are ready, and these objects beside it.
+/// Returns an inventory with the given extra objects and a StatefulSet whose first `ready` pods are
+/// ready.
 fn inventory(ready: usize, chaos: &[Object]) -> Arc<Inventory> {
     let labels = json!({"app": "ledger"});
     let pod = |index: usize| {
@@ -70,7 +71,7 @@ fn view(ready: usize, chaos: &[Object]) -> View {
     }
 }
 
-/// A pod-failure of one pod, whichever.
+/// Returns a `pod-failure` PodChaos that targets any one pod.
 fn chaos(name: &str, uid: &str) -> Object {
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -84,15 +85,15 @@ fn create(name: &str, uid: &str) -> Request {
     Request::create(chaos(name, uid), User::named("engineer"))
 }
 
-/// Ledgers in memory, which others may come before and which may be lost for a while.
+/// In-memory ledger store that simulates races and outages.
 #[derive(Default)]
 struct Memory {
     pages: Mutex<BTreeMap<String, (u64, Ledger)>>,
     writes: Mutex<u64>,
     away: Mutex<bool>,
-    /// Whether whoever asks for all of them next is never answered.
+    /// Whether the next list request hangs forever.
     silent: Mutex<bool>,
-    /// How long it takes to read one.
+    /// Latency of reading one ledger.
     slow: Option<Duration>,
 }
 
@@ -110,13 +111,13 @@ impl Memory {
     fn is_away(&self) -> Result<(), Refused> {
         let away = *self.away.lock().unwrap();
         if away {
-            Err(Refused::Failed("etcd is away".to_owned()))
+            Err(Refused::Failed("etcd is unavailable".to_owned()))
         } else {
             Ok(())
         }
     }
 
-    /// Lets others come first, as a network does.
+    /// Yields a random number of times, to simulate network latency.
     async fn travel() {
         for _ in 0..fastrand::u8(0..4) {
             tokio::task::yield_now().await;
@@ -239,11 +240,11 @@ async fn of_many_at_once_exactly_as_many_are_admitted_as_fit() {
             let names = verdict
                 .warnings
                 .iter()
-                .filter(|it| it.contains("was admitted since"));
+                .filter(|it| it.contains("was admitted and has not been observed yet"));
             assert_eq!(names.count(), LIMIT, "{:?}", verdict.warnings);
         }
     }
-    // Other tests wait meanwhile too.
+    // Concurrent tests record into the same histogram.
     assert!(waited() - before >= 50.0 * 20.0);
 }
 
@@ -299,7 +300,7 @@ async fn nobody_is_denied_by_his_own_ghost() {
             &admit(&ledgers, &view, &create(name, name), now()).await
         ));
     }
-    // The answer never arrived, and the client tries again: a new uid, the same object.
+    // The response was lost, so the client retries the same object with a new UID.
     for uid in ["first", "second", "third"] {
         let verdict = admit(&ledgers, &view, &create("c", uid), now()).await;
         assert!(allowed(&verdict), "{uid}: {}", verdict.explain());
@@ -328,7 +329,7 @@ async fn another_content_under_the_same_name_is_another_experiment() {
     assert!(allowed(
         &admit(&ledgers, &view, &with("2", "x"), now()).await
     ));
-    // Which of the two will exist is not known: together they would take four of six.
+    // Either of the two may be created, so both count: together they would take four of six pods.
     assert!(!allowed(
         &admit(&ledgers, &view, &with("3", "y"), now()).await
     ));
@@ -352,10 +353,10 @@ fn reservation(uid: &str) -> Reservation {
 #[test]
 fn what_is_withdrawn_is_ones_own() {
     let mut ledger = Ledger::default();
-    ledger.enter(reservation("carried out"));
+    ledger.enter(reservation("admitted"));
     ledger.withdraw(&reservation("denied"));
-    assert_eq!(ledger.reservations, [reservation("carried out")]);
-    ledger.withdraw(&reservation("carried out"));
+    assert_eq!(ledger.reservations, [reservation("admitted")]);
+    ledger.withdraw(&reservation("admitted"));
     assert!(ledger.reservations.is_empty());
 }
 
@@ -367,7 +368,7 @@ async fn a_ledger_that_is_away_denies_what_would_have_to_be_entered() {
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     assert_eq!(word(&verdict), "ReservationFailed");
     assert!(
-        verdict.explain().contains("etcd is away"),
+        verdict.explain().contains("etcd is unavailable"),
         "{}",
         verdict.explain()
     );
@@ -375,7 +376,7 @@ async fn a_ledger_that_is_away_denies_what_would_have_to_be_entered() {
 
 #[tokio::test]
 async fn where_their_kind_is_not_defined_it_is_told_how_to_mend_that() {
-    // So an API server answers whatever has a path that it does not know.
+    // The API server returns this response for any unknown path.
     let unknown = tower::service_fn(|_: http::Request<kube::client::Body>| {
         let body = json!({"kind": "Status", "status": "Failure", "message": "404 page not found",
             "reason": "NotFound", "code": 404});
@@ -388,7 +389,7 @@ async fn where_their_kind_is_not_defined_it_is_told_how_to_mend_that() {
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     assert_eq!(word(&verdict), "ReservationFailed");
     let told = verdict.explain();
-    let missing = "the CustomResourceDefinition of BlastLedgers is not installed";
+    let missing = "the BlastLedger CRD is not installed";
     assert!(told.contains(missing), "{told}");
     assert!(told.contains("firebreak crds"), "{told}");
 }
@@ -451,7 +452,7 @@ async fn clocks_that_differ_change_nothing() {
     assert_eq!(admitted, LIMIT);
 }
 
-/// Lets the keeper see `view` for a while.
+/// Runs the ledger controller against `view` for the given time.
 async fn keep_for(store: &Arc<Memory>, view: View, time: Duration) {
     let keeping = keep(store.clone(), Arc::new(view));
     assert!(tokio::time::timeout(time, keeping).await.is_err());
@@ -469,7 +470,8 @@ async fn a_reservation_that_nobody_used_expires() {
     let store = Arc::new(Memory::default());
     let ledgers = Ledgers::new(store.clone());
     let empty = view(PODS, &[]);
-    // Killed between the ledger and the answer: the entry is there, the object never will be.
+    // The replica dies after writing the ledger and before responding: the reservation exists, but
+    // the object never will.
     for name in ["a", "b", "c"] {
         admit(&ledgers, &empty, &create(name, name), now()).await;
     }
@@ -506,11 +508,11 @@ async fn what_was_seen_is_released_only_when_it_is_over_and_its_victims_are_back
     let live = view(PODS, &[chaos("a", "a")]);
     keep_for(&store, live, long).await;
     assert_eq!(states(&store), ["a Confirmed"]);
-    // Gone, but a pod is still away.
+    // The chaos object is gone, but one pod is still down.
     keep_for(&store, view(PODS - 1, &[]), long).await;
     assert_eq!(states(&store), ["a Releasing"]);
     let unknown = View {
-        inventory: Arc::new(Inventory::unlisted("the API server is away")),
+        inventory: Arc::new(Inventory::unlisted("the API server is unreachable")),
         ..view(PODS, &[])
     };
     keep_for(&store, unknown, long).await;
@@ -519,8 +521,8 @@ async fn what_was_seen_is_released_only_when_it_is_over_and_its_victims_are_back
     assert!(store.pages().is_empty());
 }
 
-/// What becomes of the reservation of an object that is not there, once it was waited for long enough and so many pods
-/// are ready.
+/// Returns the state of a reservation whose object does not exist, after the timeout has expired
+/// and with `ready` pods ready.
 fn settled(state: State, ready: usize) -> Option<State> {
     let reservation = Reservation {
         state,
@@ -554,7 +556,7 @@ async fn what_was_away_before_is_not_waited_for() {
     admit(&ledgers, &short, &create("a", "a"), now()).await;
     let a_look = Duration::from_secs(6);
     keep_for(&store, view(PODS - 1, &[chaos("a", "a")]), a_look).await;
-    // Another one is away since.
+    // A second pod has gone down since the admission.
     keep_for(&store, view(PODS - 2, &[]), a_look).await;
     assert_eq!(states(&store), ["a Releasing"]);
     keep_for(&store, short, a_look).await;
@@ -573,7 +575,7 @@ async fn where_there_is_nothing_to_do_nothing_is_written() {
     assert_eq!(*store.writes.lock().unwrap(), writes);
 }
 
-/// The chaos object `a` as a write has left it, which takes so many pods.
+/// Returns the stored chaos object `a` with the given `resourceVersion` and number of target pods.
 fn written(version: u64, pods: u64) -> Value {
     let mut value = chaos("a", "a").value().clone();
     value["metadata"]["resourceVersion"] = json!(version.to_string());
@@ -582,7 +584,7 @@ fn written(version: u64, pods: u64) -> Value {
     value
 }
 
-/// Its change: it still has the version that it takes the place of.
+/// Returns an UPDATE request. The new object still carries the `resourceVersion` of the old one.
 fn update(old: &Value, new: Value) -> Request {
     Request {
         operation: Operation::Update,
@@ -623,7 +625,7 @@ async fn an_object_of_the_name_of_an_earlier_one_is_promised_until_it_is_seen() 
     ));
     keep_for(&store, before.clone(), Duration::from_mins(1)).await;
     assert_eq!(states(&store), ["a Tentative"]);
-    // It was refused by somebody else.
+    // Another admission controller denied the request.
     keep_for(&store, before, PATIENCE + Duration::from_secs(10)).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
 }
@@ -638,7 +640,7 @@ async fn a_change_counts_beside_what_it_changes_until_it_is_seen() {
     assert!(allowed(&verdict), "{}", verdict.explain());
     let other = create("b", "b");
     assert!(!allowed(&admit(&ledgers, &before, &other, now()).await));
-    // Where it never comes, what it was to change is still there.
+    // If the update is never stored, the old object still exists.
     keep_for(&store, before, PATIENCE + Duration::from_secs(10)).await;
     assert_eq!(states(&store), ["a Confirmed"]);
     let after = view(PODS, &[object(written(8, 2))]);
@@ -673,12 +675,12 @@ async fn the_first_step_ends_with_its_workflow_before_that_is_in_sight() {
     let untold = admit(&ledgers, &view, &by(tool), now()).await;
     assert_eq!(word(&untold), "DurationMissing");
     let mut warnings = untold.warnings.iter();
-    assert!(warnings.any(|it| it.contains("etcd is away")));
+    assert!(warnings.any(|it| it.contains("etcd is unavailable")));
     *store.away.lock().unwrap() = false;
     let workflow = Request::create(object(workflow), User::named("engineer"));
     let verdict = admit(&ledgers, &view, &workflow, now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
-    // Anybody may write down a workflow.
+    // Any user can set the workflow label.
     let pretended = admit(&ledgers, &view, &by("engineer"), now()).await;
     assert_eq!(word(&pretended), "DurationMissing");
     let verdict = admit(&ledgers, &view, &by(tool), now()).await;
@@ -721,7 +723,8 @@ async fn pods_are_part_of_their_job_before_that_is_in_sight() {
     }
 }
 
-/// Two StatefulSets of two pods each, and a budget over all four that lets one of them go.
+/// Returns two StatefulSets of two pods each, under one PodDisruptionBudget with
+/// `maxUnavailable: 1`.
 fn under_one_budget() -> View {
     let mut objects = Vec::new();
     for set in ["orders", "stock"] {
@@ -805,7 +808,8 @@ async fn a_budget_of_one_workload_needs_no_ledger_beside_that_of_the_workload() 
     assert_eq!(of, ["StatefulSet payments/ledger"]);
 }
 
-/// A sharded database of three units of a pod each, of which these are not ready, and these chaos objects.
+/// Returns a sharded database of three single-pod units, with the given units not ready, plus the
+/// given chaos objects.
 fn sharded(away: &[&str], chaos: &[Object]) -> View {
     let cluster = json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDB",
         "metadata": {"name": "m", "namespace": "payments"},

@@ -1,4 +1,5 @@
-//! The router without a socket: what each kind of body gets.
+//! Tests the validating webhook's router without a socket: the response to each kind of request
+//! body.
 
 use std::convert::Infallible;
 use std::future::pending;
@@ -138,9 +139,9 @@ async fn a_body_that_is_no_review_gets_400_and_a_sentence() {
     let without_request = r#"{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview"}"#;
     let old = r#"{"apiVersion":"admission.k8s.io/v1beta1","kind":"AdmissionReview"}"#;
     let cases = [
-        ("", "no JSON"),
-        ("{", "no JSON"),
-        ("[]", "no AdmissionReview"),
+        ("", "not valid JSON"),
+        ("{", "not valid JSON"),
+        ("[]", "not a valid AdmissionReview"),
         ("{}", "missing field"),
         (deep.as_str(), "recursion limit"),
         (without_request, "missing field `request`"),
@@ -154,7 +155,8 @@ async fn a_body_that_is_no_review_gets_400_and_a_sentence() {
     }
 }
 
-/// An error would count as no answer, and where none is needed the change would be admitted unjudged.
+/// An HTTP error counts as a webhook failure, so with `failurePolicy: Ignore` the change would be
+/// admitted without being judged.
 #[tokio::test]
 async fn a_review_that_cannot_be_read_is_denied_under_its_uid() {
     let deep = "[".repeat(130) + &"]".repeat(130);
@@ -171,7 +173,10 @@ async fn a_review_that_cannot_be_read_is_denied_under_its_uid() {
         (nested, "recursion limit"),
         (list, "expected an object"),
         (no_kind, "request.object: /kind: missing"),
-        (long[..=LARGEST_BODY].to_owned(), "over 8388608 bytes"),
+        (
+            long[..=LARGEST_BODY].to_owned(),
+            "exceeds the limit of 8388608 bytes",
+        ),
     ];
     for (body, expected) in cases {
         let (status, body) = send(guard(""), body).await;
@@ -200,7 +205,11 @@ async fn who_wrote_which_field_is_passed_over_however_it_is_written() {
 #[tokio::test]
 async fn a_body_that_is_too_large_gets_413() {
     let (status, _) = send(guard(""), " ".repeat(LARGEST_BODY)).await;
-    assert_eq!(status, StatusCode::BAD_REQUEST, "the largest body is read");
+    assert_eq!(
+        status,
+        StatusCode::BAD_REQUEST,
+        "a body of exactly the maximum size must be parsed"
+    );
     let (status, sentence) = send(guard(""), " ".repeat(LARGEST_BODY + 1)).await;
     assert_eq!(status, StatusCode::PAYLOAD_TOO_LARGE);
     assert!(sentence.contains("8388608 bytes"), "{sentence}");
@@ -239,7 +248,7 @@ async fn a_cluster_that_was_not_listed_denies() {
     assert_eq!(cause["reason"], "InventoryUnavailable");
 }
 
-/// Ledgers that never answer.
+/// Ledger store that never responds.
 struct Silent;
 
 fn never<'a, T: Send + 'a>() -> BoxFuture<'a, T> {
@@ -264,7 +273,7 @@ impl Store for Silent {
     }
 }
 
-/// A guard whose ledgers never answer.
+/// Returns a webhook whose ledger store never responds.
 fn unheard() -> Arc<Guard> {
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
         metadata: {name: any}\nspec: {}\n";

@@ -1,4 +1,4 @@
-//! The files of the library, read.
+//! Loads the files of the experiment library.
 
 use std::collections::BTreeSet;
 
@@ -10,13 +10,13 @@ use serde_json::Value;
 
 use crate::support::source::{source, sources};
 
-/// Where they are.
+/// Directory of the library.
 pub(super) const FOLDER: &str = "manifests/experiments/";
 
-/// What lies beside them.
+/// Files in the directory that are not experiments.
 const BESIDE: [&str; 2] = ["policy.yaml", "exemptions.yaml"];
 
-/// The parts of an installation that an experiment can put to the test.
+/// Components of an installation that an experiment can exercise.
 pub(super) const COMPONENTS: [&str; 7] = [
     "StatefulSets",
     "Services",
@@ -27,23 +27,23 @@ pub(super) const COMPONENTS: [&str; 7] = [
     "Storage",
 ];
 
-/// A file of the library.
+/// One file of the library.
 pub(super) struct Entry {
-    /// Its name.
+    /// File name.
     pub(super) file: String,
-    /// What it holds.
+    /// The object in the file.
     pub(super) object: Object,
-    /// What the guard is expected to say.
+    /// Expected verdict.
     pub(super) expects: Expectation,
-    /// The experiment that it is; none where it is no run of firebreak.
+    /// The compiled experiment. `None` if the object is not a SanctionedExperiment.
     pub(super) sanctioned: Option<Sanctioned>,
 }
 
-/// What the guard is expected to say.
+/// Verdict that the webhook is expected to return.
 pub(super) struct Expectation {
     /// `Allow`, `AllowWithBackup`, `Exempt` or `Deny`.
     pub(super) word: String,
-    /// Why, where it is denied.
+    /// Reasons for the denial, if any.
     pub(super) reasons: BTreeSet<String>,
 }
 
@@ -61,7 +61,8 @@ impl Expectation {
 impl Entry {
     fn read(file: &str, object: Object) -> Self {
         let expects = object.annotation("firebreak.dev/expects");
-        let expects = expects.unwrap_or_else(|| panic!("{file} expects nothing"));
+        let expects =
+            expects.unwrap_or_else(|| panic!("{file} has no firebreak.dev/expects annotation"));
         let expects = Expectation::read(expects);
         let run = object.reference().kind == KIND;
         let sanctioned = run.then(|| compiled(file, &object));
@@ -77,30 +78,30 @@ impl Entry {
         self.object.annotation(&format!("firebreak.dev/{name}"))
     }
 
-    /// The id of its scenario.
+    /// Returns the scenario ID.
     pub(super) fn id(&self) -> &str {
         let id = self.object.label("firebreak.dev/library");
-        id.unwrap_or_else(|| panic!("{} has no id", self.file))
+        id.unwrap_or_else(|| panic!("{} has no firebreak.dev/library label", self.file))
     }
 
-    /// What it is aimed at: a product, `Any` or `None`.
+    /// Returns the targeted database engine: a product name, `Any` or `None`.
     pub(super) fn engine(&self) -> &str {
         let engine = self.object.label("firebreak.dev/engine");
-        engine.unwrap_or_else(|| panic!("{} is aimed at nothing", self.file))
+        engine.unwrap_or_else(|| panic!("{} has no firebreak.dev/engine label", self.file))
     }
 
-    /// The exemption that admits it.
+    /// Returns the name of the Exemption that admits the experiment.
     pub(super) fn exemption(&self) -> Option<&str> {
         self.annotated("exemption")
     }
 
-    /// What it can put to the test.
+    /// Returns the components that the experiment exercises.
     pub(super) fn components(&self) -> impl Iterator<Item = &str> {
         let listed = self.annotated("components").unwrap_or_default();
         listed.split(", ").filter(|it| !it.is_empty())
     }
 
-    /// What is expected to hold.
+    /// Returns the expected behaviour.
     pub(super) fn hypothesis(&self) -> &str {
         match &self.sanctioned {
             Some(sanctioned) => &sanctioned.spec.hypothesis,
@@ -108,7 +109,7 @@ impl Entry {
         }
     }
 
-    /// By when it must have recovered.
+    /// Returns the recovery deadline.
     pub(super) fn deadline(&self) -> &str {
         let written = &self.object.value()["spec"]["recovery"]["deadline"];
         let written = written.as_str().or_else(|| self.annotated("deadline"));
@@ -123,7 +124,7 @@ fn compiled(file: &str, object: &Object) -> Sanctioned {
     })
 }
 
-/// Every object of a file.
+/// Returns all objects in a YAML file.
 pub(super) fn objects(path: &str) -> Vec<Object> {
     let text = source(path).text;
     let values = yaml::read(&text, yaml::LARGEST).into_iter();
@@ -134,7 +135,7 @@ pub(super) fn objects(path: &str) -> Vec<Object> {
         .collect()
 }
 
-/// The library, in the order of `docs/experiments.md`: by database, and then by id.
+/// Returns all entries in the order of `docs/experiments.md`: by database, then by ID.
 pub(super) fn entries() -> Vec<Entry> {
     let files = sources(FOLDER).into_iter().map(|file| file.path);
     let names = files.filter_map(|path| path.strip_prefix(FOLDER).map(str::to_owned));
@@ -142,7 +143,7 @@ pub(super) fn entries() -> Vec<Entry> {
     let mut all: Vec<Entry> = own
         .map(|name| {
             let mut found = objects(&format!("{FOLDER}{name}"));
-            assert_eq!(found.len(), 1, "{name} holds more or less than one object");
+            assert_eq!(found.len(), 1, "{name} must contain exactly one object");
             Entry::read(&name, found.remove(0))
         })
         .collect();

@@ -1,6 +1,6 @@
-//! The library of experiments: there is a file for each scenario, none starts by itself, each can be run or is no
-//! run, and the guard says of each what its file expects. `docs/experiments.md` is generated from them (`UPDATE=1`
-//! rewrites it).
+//! Checks the experiment library. Every scenario has a file, none starts by itself, each is either
+//! a valid SanctionedExperiment or a Job, and the webhook returns the verdict that the file
+//! expects. `docs/experiments.md` is generated from the files (`UPDATE=1` rewrites it).
 
 mod library;
 mod page;
@@ -26,16 +26,17 @@ use crate::manifests::webhook_config::is_as_generated;
 use crate::support::source::root;
 use library::{COMPONENTS, Entry, entries, objects};
 
-/// How many scenarios there are, by the first letter of their ids.
+/// Number of scenarios for each ID prefix.
 const SCENARIOS: [(char, usize); 4] = [('P', 22), ('C', 30), ('M', 12), ('X', 5)];
 
-/// Where the cluster is.
+/// Directory of the cluster fixtures.
 const RECORDED: &str = "tests/data/experiments";
 
-/// The reasons for which something is denied; none when it is not.
+/// Reasons for a denial. Empty if the request is allowed.
 type Reasons = BTreeSet<String>;
 
-/// The cluster in which a scenario is judged: the world of all of them, and what is there beside it for this one.
+/// Returns the inventory for a scenario: the shared world, plus the scenario's extra objects if it
+/// has any.
 fn world(id: &str) -> Arc<Inventory> {
     static WORLD: LazyLock<Arc<Inventory>> = LazyLock::new(|| recorded(&["world"]));
     let beside = format!("beside/{}.yaml", id.to_lowercase());
@@ -52,7 +53,7 @@ fn recorded(parts: &[&str]) -> Arc<Inventory> {
     Arc::new(cluster::world(&Reader::default(), &paths).unwrap())
 }
 
-/// The policies, and of the exemptions those that are `wanted`.
+/// Compiles the policies, with the exemptions whose names satisfy `wanted`.
 fn policies(wanted: impl Fn(&str) -> bool) -> PolicySet {
     let mut all = objects("manifests/experiments/policy.yaml");
     let exemptions = objects("manifests/experiments/exemptions.yaml").into_iter();
@@ -60,7 +61,7 @@ fn policies(wanted: impl Fn(&str) -> bool) -> PolicySet {
     PolicySet::compile(&all).unwrap()
 }
 
-/// Why the creation of an object is denied.
+/// Returns the reasons for which creating the object is denied.
 fn denied(object: Object, policies: &PolicySet, inventory: &Inventory) -> Reasons {
     let request = Request::create(object, User::named("engineer"));
     let verdict = judge(inventory, policies, &request, examples::now());
@@ -68,7 +69,7 @@ fn denied(object: Object, policies: &PolicySet, inventory: &Inventory) -> Reason
     counting.map(|it| it.word().to_owned()).collect()
 }
 
-/// Why what firebreak does itself is denied, when it hits these.
+/// Returns the reasons for which a native fault against these victims is denied.
 fn denied_natively(
     sanctioned: &Sanctioned,
     victims: &[Victim<'_>],
@@ -92,7 +93,7 @@ fn denied_natively(
     counting.map(|it| it.word().to_owned()).collect()
 }
 
-/// The members that may be hit, those that come last first.
+/// Returns the members that may be targeted, in reverse order.
 fn candidates(sanctioned: &Sanctioned, inventory: &Inventory) -> Vec<PodId> {
     let spec = &sanctioned.spec;
     let subject = spec.database.as_ref().or(spec.workload.as_ref()).unwrap();
@@ -101,7 +102,7 @@ fn candidates(sanctioned: &Sanctioned, inventory: &Inventory) -> Vec<PodId> {
         (kind, namespace, name) == named(subject, &sanctioned.namespace)
     });
     let group =
-        group.unwrap_or_else(|| panic!("{}: there is no {subject:?}", sanctioned.name.as_str()));
+        group.unwrap_or_else(|| panic!("{}: {subject:?} not found", sanctioned.name.as_str()));
     let database = group.database.as_deref();
     let writers = database.map_or_else(Vec::new, writers);
     let fits = |pod: &PodId| match spec.targets {
@@ -114,7 +115,7 @@ fn candidates(sanctioned: &Sanctioned, inventory: &Inventory) -> Vec<PodId> {
     found
 }
 
-/// Kind, namespace and name of a subject.
+/// Returns the kind, namespace and name of a subject.
 fn named<'s>(subject: &'s SubjectSpec, own: &'s str) -> (&'s str, &'s str, &'s str) {
     let kind = subject.kind.split('.').next().unwrap_or_default();
     (
@@ -124,7 +125,7 @@ fn named<'s>(subject: &'s SubjectSpec, own: &'s str) -> (&'s str, &'s str, &'s s
     )
 }
 
-/// Who writes, as far as anybody can tell.
+/// Returns the known primaries, or the probable one if they are not known.
 fn writers(database: &Database) -> Vec<PodId> {
     match &database.writer {
         Writer::Known(members) => members.clone(),
@@ -144,7 +145,7 @@ fn victims<'i>(candidates: &[PodId], count: usize, inventory: &'i Inventory) -> 
     .collect()
 }
 
-/// Why what a run of it would do is denied.
+/// Returns the reasons for which the pinned fault of a run would be denied.
 fn denied_as_run(entry: &Entry, policies: &PolicySet, inventory: &Inventory) -> Reasons {
     let sanctioned = entry.sanctioned.as_ref().unwrap();
     let mut candidates = candidates(sanctioned, inventory);
@@ -152,7 +153,7 @@ fn denied_as_run(entry: &Entry, policies: &PolicySet, inventory: &Inventory) -> 
         let native = sanctioned.spec.native.as_ref().unwrap();
         let count = native::wanted(native, candidates.len());
         let victims = victims(&candidates, count, inventory);
-        assert!(!victims.is_empty(), "{}: nobody to hit", entry.file);
+        assert!(!victims.is_empty(), "{}: no pod to target", entry.file);
         return denied_natively(sanctioned, &victims, (policies, inventory), &entry.object);
     };
     let around = inventory.surroundings();
@@ -161,7 +162,7 @@ fn denied_as_run(entry: &Entry, policies: &PolicySet, inventory: &Inventory) -> 
     candidates.retain(|id| meant.contains(id));
     let count = pin::wanted(&experiment, candidates.len());
     let victims = victims(&candidates, count, inventory);
-    assert!(!victims.is_empty(), "{}: nobody to hit", entry.file);
+    assert!(!victims.is_empty(), "{}: no pod to target", entry.file);
     let name = format!("{}-29384640", sanctioned.name);
     let of = For {
         namespace: &sanctioned.namespace,
@@ -174,7 +175,7 @@ fn denied_as_run(entry: &Entry, policies: &PolicySet, inventory: &Inventory) -> 
     denied(pinned, policies, inventory)
 }
 
-/// Why what stands in a file is denied, when it is applied as it stands.
+/// Returns the reasons for which the file's fault is denied when it is applied without pinning.
 fn denied_as_written(entry: &Entry, policies: &PolicySet, inventory: &Inventory) -> Reasons {
     match &entry.sanctioned {
         None => denied(entry.object.clone(), policies, inventory),
@@ -214,17 +215,19 @@ fn none_starts_by_itself_and_each_says_what_it_expects_and_by_when() {
         let Some(sanctioned) = &entry.sanctioned else {
             assert_eq!(entry.object.reference().kind, "Job", "{file}");
             let limit = &entry.object.value()["spec"]["activeDeadlineSeconds"];
-            assert!(limit.is_u64(), "{file}: nothing ends it");
+            assert!(limit.is_u64(), "{file}: activeDeadlineSeconds is not set");
             continue;
         };
         assert!(sanctioned.spec.schedules.is_empty(), "{file}");
         assert!(sanctioned.spec.safety.min_healthy.is_some(), "{file}");
         let saved = sanctioned.spec.backup.before != BackupWord::Never;
         match entry.expects.word.as_str() {
-            // What is no database has no backups.
+            // Only databases have backups.
             _ if sanctioned.spec.workload.is_some() => assert!(!saved, "{file}"),
-            "Allow" => assert!(!saved, "{file}: a backup that nobody expects"),
-            "AllowWithBackup" | "Exempt" => assert!(saved, "{file}: no backup before"),
+            "Allow" => assert!(!saved, "{file}: takes a backup, but expects Allow"),
+            "AllowWithBackup" | "Exempt" => {
+                assert!(saved, "{file}: takes no backup before the fault")
+            }
             other => assert_eq!(other, "Deny", "{file}"),
         }
     }
@@ -249,7 +252,7 @@ fn the_guard_says_of_each_what_it_expects() {
         };
         let left = denied_as_written(&entry, &with, &inventory);
         if left.is_empty() != admitted {
-            wrong.push(format!("{}: {left:?} with what is exempted", entry.file));
+            wrong.push(format!("{}: {left:?} with exemptions applied", entry.file));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -1,4 +1,4 @@
-//! `docs/experiments.md`, from the files of the library.
+//! Generates `docs/experiments.md` from the library files.
 
 use std::fmt::Write as _;
 
@@ -10,27 +10,29 @@ use super::library::{COMPONENTS, Entry};
 const INTRO: &str = "\
 # The library of experiments
 
-Generated from the files in `manifests/experiments`, which the tests read, hold against a policy, and judge as runs.
+Generated from the files in `manifests/experiments`. The tests parse each file, evaluate it against a policy, and judge it as a run.
 
-69 scenarios for three databases. Each file holds one: what is expected to hold, what is done, to whom, what must stay meanwhile, and by when
-everything must be as before. Nothing in them starts by itself: no file has a schedule, and all are suspended.
+The library has 69 scenarios for three databases, one per file. Each states the hypothesis, the fault, the target, the conditions that must hold
+during the fault, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
-They are aimed at `percona/cluster1`, `databases/pg-eu` and `default/mysql`, and at what is around those; put names of your own in their place.
-Probes read a Secret `firebreak-probe` beside the experiment, with `username` and `password`. What a tool selects is in the template for whoever
-applies that by itself: a run is pinned by name, to members that it selects and `targets` permits. Four of them say by `firebreak.dev/scenario` which
-[disaster-recovery scenario](schedules.md#disaster-recovery-scenarios) they exercise, as `firebreak dr coverage` asks.
+The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
+Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
+also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Four scenarios declare in
+`firebreak.dev/scenario` which [disaster-recovery scenario](schedules.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
-## What the guard says
+## Verdicts
 
-[policy.yaml](../manifests/experiments/policy.yaml) is what they are held against, in the cluster of `tests/data/experiments/world`, where everything is healthy and
-every database has the backup of last night.
+The guard (the validating webhook) evaluates each scenario against [policy.yaml](../manifests/experiments/policy.yaml), in the cluster of
+`tests/data/experiments/world`. In that cluster everything is healthy, and every database has a backup from the previous night.
 
-- **Allow**: it is admitted. **AllowWithBackup**: and a backup is made before, where the newest is not of the last day.
-- **Exempt**: it is denied for these reasons, and admitted by the exemption of [exemptions.yaml](../manifests/experiments/exemptions.yaml) that is
-  named, after a backup, and when somebody approves the run.
-- **Deny**: it is denied for these reasons, and none of the exemptions admits it. Such a file is there to show it.
+- **Allow**: admitted.
+- **AllowWithBackup**: admitted. The run first takes a backup if the latest one is more than a day old.
+- **Exempt**: denied for the listed reasons, but admitted by the named Exemption in [exemptions.yaml](../manifests/experiments/exemptions.yaml).
+  The run needs a backup and an approval.
+- **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
 
-Where a file is a Job there is no run of firebreak: no tool that it drives can do it. A comment in the file says what it does and what it does not.
+Some files are plain Jobs rather than firebreak runs, because none of the tools that firebreak drives can inject the fault. A comment in each
+explains what it does and does not do.
 ";
 
 const COLUMNS: &str = "\
@@ -38,16 +40,16 @@ const COLUMNS: &str = "\
 |---|---|---|---|---|---|---|---|";
 
 const COVERAGE: &str = "
-## What is put to the test
+## Component coverage
 
-The parts of an installation that an experiment can break, and by which. Not among them is what no fault reaches: the values of a Helm release,
-and how a StatefulSet, a claim or a secret is written; what changes those is a change, not chaos.
+The table lists the components that experiments can break, and the experiments that cover each. It omits what no fault can reach: the values of a
+Helm release, and the manifests of StatefulSets, PersistentVolumeClaims and Secrets. Modifying those is a configuration change, not chaos.
 
 | component | PerconaXtraDB | CloudNativePG | MySQL | Any, None |
 |---|---|---|---|---|
 ";
 
-/// The databases, and how their part of the page is called.
+/// ID prefix, section title and engine labels of each database.
 const ENGINES: [(&str, &str, &[&str]); 4] = [
     ("P", "Percona XtraDB Cluster", &["PerconaXtraDB"]),
     ("C", "CloudNativePG", &["CloudNativePG"]),
@@ -55,7 +57,7 @@ const ENGINES: [(&str, &str, &[&str]); 4] = [
     ("X", "Any database", &["Any", "None"]),
 ];
 
-/// The page.
+/// Renders the Markdown file.
 pub(super) fn text(entries: &[Entry]) -> String {
     let mut page = INTRO.to_owned();
     for (letter, title, _) in ENGINES {
@@ -89,7 +91,7 @@ fn row(page: &mut String, entry: &Entry) {
     .unwrap();
 }
 
-/// What is done, and by what.
+/// Returns the fault and the tool that injects it.
 fn fault(object: &Value) -> (String, &'static str) {
     let spec = &object["spec"];
     let (template, native) = (&spec["template"], &spec["native"]);
@@ -112,15 +114,15 @@ fn fault(object: &Value) -> (String, &'static str) {
             let action = action.map_or(String::new(), |action| format!(" {action}"));
             (format!("{kind}{action}"), "Chaos Mesh")
         }
-        (_, None) => panic!("neither a template nor native"),
+        (_, None) => panic!("experiment has neither a template nor a native fault"),
     }
 }
 
-/// Whom it hits.
+/// Describes the target of the experiment.
 fn target(entry: &Entry) -> String {
     let Some(sanctioned) = &entry.sanctioned else {
         return format!(
-            "what the Job says, in {}",
+            "as specified by the Job, in {}",
             entry.object.reference().namespace
         );
     };
@@ -152,7 +154,7 @@ fn deadline(entry: &Entry) -> String {
     }
 }
 
-/// How many put a component to the test, and which.
+/// Returns the number and IDs of the experiments that exercise a component.
 fn covering(entries: &[Entry], component: &str, engines: &[&str]) -> String {
     let own = entries.iter().filter(|it| engines.contains(&it.engine()));
     let covering = own.filter(|it| it.components().any(|own| own == component));

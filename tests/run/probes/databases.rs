@@ -1,5 +1,5 @@
-//! Real databases under probes that read and write: what is lost, doubled and late when a server is restarted,
-//! restored and cut off, and whom a probe trusts.
+//! Runs SQL probes against real databases. Checks that lost, duplicate and late rows are detected
+//! when a server is restarted, restored or cut off, and checks TLS verification and authentication.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use super::relay::Relay;
 use super::{Asked, PATIENCE, probe, put_secret};
 use crate::support::fake_api::FakeApi;
 
-/// The database that there is from the beginning.
+/// Returns the name of the database that exists after installation.
 fn database(engine: Engine) -> &'static str {
     match engine {
         Engine::PostgreSQL => "postgres",
@@ -41,7 +41,8 @@ fn sql(engine: Engine, port: u16, change: &Value) -> Value {
     probe
 }
 
-/// A session of PostgreSQL. While it recovers it accepts connections, and lets nobody in.
+/// Connects to PostgreSQL, with retries. During recovery it accepts TCP connections but rejects
+/// logins.
 async fn inside(port: u16) -> (Client, Connection<TcpStream, NoTlsStream>) {
     let mut config = tokio_postgres::Config::new();
     config.user(USER).password(PASSWORD).dbname("postgres");
@@ -56,7 +57,7 @@ async fn inside(port: u16) -> (Client, Connection<TcpStream, NoTlsStream>) {
     }
 }
 
-/// Somebody else in the database.
+/// Runs a statement in a separate session. Returns the first value of the result, or 0.
 async fn run(engine: Engine, port: u16, statement: &str) -> u64 {
     match engine {
         Engine::PostgreSQL => {
@@ -90,7 +91,7 @@ async fn run(engine: Engine, port: u16, statement: &str) -> u64 {
     }
 }
 
-/// Waits until there are so many rows.
+/// Waits until the number of probe rows satisfies the predicate.
 async fn there(engine: Engine, server: &Server, is: impl Fn(u64) -> bool) {
     let begun = Instant::now();
     loop {
@@ -98,7 +99,7 @@ async fn there(engine: Engine, server: &Server, is: impl Fn(u64) -> bool) {
         if is(count) {
             return;
         }
-        assert!(begun.elapsed() < PATIENCE, "still {count} rows");
+        assert!(begun.elapsed() < PATIENCE, "timed out with {count} rows");
         sleep(Duration::from_millis(50)).await;
     }
 }
@@ -116,8 +117,8 @@ fn login(api: &FakeApi, password: &str, authority: &str) {
     put_secret(api, "login", &login);
 }
 
-/// Writes through everything that can happen to a server, in this order: its answers get lost, it crashes and
-/// comes back, somebody writes a row twice, and an old snapshot of it is restored.
+/// Runs a write probe through these failures, in order: responses are dropped, the server crashes
+/// and restarts, another client duplicates a row, and an old snapshot is restored.
 async fn told_apart(engine: Engine, name: &str) {
     let Some(mut server) = Server::start(engine, name) else {
         return;
@@ -128,17 +129,22 @@ async fn told_apart(engine: Engine, name: &str) {
     let change = json!({"mode": "WriteThenRead"});
     let asked = Asked::new(&api, &[sql(engine, relay.port, &change)]);
     let good = asked.until(ResultWord::Good).await;
-    assert!(good.seen.ends_with("was written and read"), "{good:?}");
+    assert!(
+        good.seen.starts_with("wrote and read back row "),
+        "{good:?}"
+    );
     assert_eq!(good.data, None);
 
-    // What is not acknowledged and is there is late, and nothing is wrong with it.
+    // A row that is stored but not acknowledged counts as late, which is not an inconsistency.
     relay.loses(true);
-    asked.once(|it| it.seen.contains("no answer in 1s")).await;
+    asked
+        .once(|it| it.seen.contains("timed out after 1s"))
+        .await;
     relay.loses(false);
     let traffic = asked.measured(|it| it.late > 0).await;
     assert_eq!((traffic.lost, traffic.doubled), (0, 0), "{traffic:?}");
 
-    // A crash loses nothing that was acknowledged, and nothing can be written meanwhile.
+    // A crash loses no acknowledged rows, but causes write downtime.
     let before = traffic.write_downtime.unwrap();
     server.crash();
     asked.prober.anew("0b5c");
@@ -153,21 +159,21 @@ async fn told_apart(engine: Engine, name: &str) {
         .await;
     assert_eq!((down.lost, down.doubled), (0, 0), "{down:?}");
 
-    // A row that is there twice.
+    // Duplicate a row.
     let twice = "INSERT INTO firebreak_probe (run, writer, seq) \
                  SELECT run, writer, seq FROM firebreak_probe ORDER BY seq LIMIT 1";
     run(engine, server.port, twice).await;
     let traffic = asked.measured(|it| it.doubled > 0).await;
     assert_eq!((traffic.lost, traffic.doubled), (0, 1), "{traffic:?}");
     let wrong = asked.says().await.remove(0).data.unwrap();
-    assert!(wrong.starts_with("rows there twice: 1 (number "), "{wrong}");
+    assert!(wrong.starts_with("duplicate rows: 1 (seq "), "{wrong}");
 
-    // Rows that were acknowledged after a snapshot was taken are lost when that is restored.
+    // Restoring a snapshot loses the rows that were acknowledged after it was taken.
     server.stop();
     server.keep();
     server.serve();
     let kept = rows(engine, server.port).await;
-    // Not every one of them need have been acknowledged in time.
+    // Wait for extra rows, because some may not have been acknowledged in time.
     there(engine, &server, |count| count >= kept + 4).await;
     server.stop();
     server.restore();
@@ -180,7 +186,8 @@ async fn told_apart(engine: Engine, name: &str) {
     forgotten(engine, &server, asked).await;
 }
 
-/// A probe that writes goes on when nobody names it, and takes its rows with it.
+/// Checks that a write probe keeps running after it is removed from the list, and deletes its rows
+/// when the run is forgotten.
 async fn forgotten(engine: Engine, server: &Server, mut asked: Asked) {
     let spec = asked.probes.pop().unwrap();
     let says = asked.says().await;
@@ -194,7 +201,7 @@ async fn forgotten(engine: Engine, server: &Server, mut asked: Asked) {
     there(engine, server, |count| count == 0).await;
 }
 
-/// Whom a probe trusts, and what it tells.
+/// Checks TLS verification and authentication, and that errors do not leak credentials.
 async fn trusted(engine: Engine, name: &str) {
     let Some(server) = Server::start(engine, name) else {
         return;
@@ -208,18 +215,14 @@ async fn trusted(engine: Engine, name: &str) {
             "{says:?}"
         );
     };
-    failed(
-        json!({}),
-        "the Secret \"login\" cannot be read: 404 NotFound",
-    )
-    .await;
+    failed(json!({}), "failed to get Secret \"login\": 404 NotFound").await;
 
     login(&api, PASSWORD, &server.authority);
     for tls in ["Verify", "Encrypt", "Disable"] {
         let good = asked(json!({"tls": tls})).until(ResultWord::Good).await;
-        assert_eq!(good.seen, "answered", "{tls}");
+        assert_eq!(good.seen, "query succeeded", "{tls}");
     }
-    // It is a certificate of the address, and not of the name.
+    // The certificate is valid for the IP address, not for the host name.
     failed(json!({"tls": "Verify", "host": "localhost"}), "certificate").await;
     login(&api, PASSWORD, &Server::stranger());
     failed(json!({"tls": "Verify"}), "certificate").await;
@@ -233,7 +236,7 @@ async fn trusted(engine: Engine, name: &str) {
     };
     login(&api, "another", &server.authority);
     failed(json!({"tls": "Verify"}), stranger).await;
-    // A password that is changed while a probe is asked is known soon.
+    // A running probe soon picks up a changed password.
     let changed = asked(json!({"tls": "Verify"}));
     changed.seen(ResultWord::Bad, stranger).await;
     login(&api, PASSWORD, &server.authority);

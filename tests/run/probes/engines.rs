@@ -1,6 +1,6 @@
-//! Real databases from the packages of the system, each in a folder and on a port of its own.
+//! Runs real databases from system packages, each with its own directory and port.
 //!
-//! Neither runs as root: where the tests do, they run as somebody who is nobody.
+//! Neither server runs as root. If the tests do, the servers run as the user `nobody`.
 
 use std::net::TcpStream;
 use std::os::unix::fs::{PermissionsExt, chown};
@@ -14,22 +14,22 @@ use jiff::Timestamp;
 
 use crate::support::ports;
 
-/// Who is nobody.
+/// UID and GID of the user `nobody`.
 const NOBODY: u32 = 65534;
-/// How long a server may take to start.
+/// Maximum time for a server to start.
 const PATIENCE: Duration = Duration::from_mins(5);
 
 pub(super) const USER: &str = "app-of-the-shop";
-pub(super) const PASSWORD: &str = "a password that is told nobody";
+pub(super) const PASSWORD: &str = "a password that must not leak";
 
-/// Which database.
+/// Database engine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Engine {
     PostgreSQL,
     MariaDB,
 }
 
-/// A server.
+/// A database server process.
 pub(super) struct Server {
     engine: Engine,
     programs: Programs,
@@ -39,7 +39,7 @@ pub(super) struct Server {
     child: Option<Child>,
 }
 
-/// The programs of a database.
+/// Paths of the binaries that initialize and run a database.
 struct Programs {
     install: PathBuf,
     serve: PathBuf,
@@ -65,7 +65,7 @@ impl Engine {
     }
 }
 
-/// A program, in the path or where Debian puts it.
+/// Finds a binary in `PATH` or in the directories that Debian uses.
 fn program(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut folders: Vec<PathBuf> = std::env::split_paths(&path).collect();
@@ -81,9 +81,12 @@ fn program(name: &str) -> Option<PathBuf> {
 }
 
 impl Server {
-    /// A server with an empty database `shop`, or none where the programs are not installed: that is said aloud,
-    /// and in continuous integration (`CI` is set) it is a failure.
-    #[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+    /// Starts a server with an empty database (`shop` on MariaDB). If the binaries are not
+    /// installed, prints a notice and returns `None`, or fails if `CI` is set.
+    #[expect(
+        clippy::print_stdout,
+        reason = "a skipped test reports that it did not run"
+    )]
     pub(super) fn start(engine: Engine, name: &str) -> Option<Self> {
         let Some(programs) = engine.programs() else {
             let package = engine.package();
@@ -113,7 +116,7 @@ impl Server {
         Some(server)
     }
 
-    /// An authority of nobody here.
+    /// Returns the certificate of an unrelated CA.
     pub(super) fn stranger() -> String {
         let now = Timestamp::now();
         let span = Span {
@@ -127,7 +130,7 @@ impl Server {
         self.folder.join("data")
     }
 
-    /// Makes an authority, and a certificate of it for loopback.
+    /// Creates a CA, and a serving certificate for the loopback address.
     fn certify(&mut self) {
         let now = Timestamp::now();
         let span = Span {
@@ -201,7 +204,7 @@ impl Server {
         );
     }
 
-    /// Starts it on what is in its folder.
+    /// Starts the server on its existing data directory.
     pub(super) fn serve(&mut self) {
         let mut command = self.command(&self.programs.serve);
         let data = self.data();
@@ -254,14 +257,14 @@ impl Server {
         }
     }
 
-    /// Stops it in good order, so that its folder can be copied.
+    /// Shuts the server down cleanly, so that its data directory can be copied.
     pub(super) fn stop(&mut self) {
         self.signal("-INT", "-TERM");
     }
 
-    /// Stops it as a crash does.
+    /// Simulates a crash.
     pub(super) fn crash(&mut self) {
-        // PostgreSQL that is killed leaves processes behind, which keep the next one from starting.
+        // SIGKILL would leave PostgreSQL child processes behind, which block the next start.
         self.signal("-QUIT", "-KILL");
     }
 
@@ -281,12 +284,12 @@ impl Server {
         child.wait().unwrap();
     }
 
-    /// Keeps what is in the folder of the server that was stopped.
+    /// Copies the data directory. The server must be stopped.
     pub(super) fn keep(&self) {
         self.copy("data", "kept");
     }
 
-    /// Puts back what was kept, as whoever restores an old snapshot.
+    /// Replaces the data directory with the snapshot.
     pub(super) fn restore(&self) {
         self.copy("kept", "data");
     }
@@ -302,7 +305,7 @@ impl Server {
     }
 }
 
-/// Gives a file to whom the server runs as.
+/// Changes the owner of a file to the user that the server runs as.
 fn own(path: &Path) {
     if is_root() {
         chown(path, Some(NOBODY), Some(NOBODY)).unwrap();
@@ -312,12 +315,12 @@ fn own(path: &Path) {
 impl Drop for Server {
     #[expect(
         clippy::print_stdout,
-        reason = "what the server said explains a failure"
+        reason = "the server log helps to explain a failure"
     )]
     fn drop(&mut self) {
         self.crash();
         if std::thread::panicking() {
-            println!("{:?} said:\n{}", self.engine, self.log());
+            println!("{:?} log:\n{}", self.engine, self.log());
         }
         drop(std::fs::remove_dir_all(&self.folder));
     }

@@ -1,4 +1,4 @@
-//! Conditions of objects, and commands in pods.
+//! Condition probes and exec probes.
 
 use std::sync::{Arc, Mutex};
 
@@ -33,7 +33,7 @@ async fn a_condition_of_any_kind_is_looked_at() {
     asked
         .seen(
             ResultWord::Bad,
-            "postgresql.cnpg.io/v1 Cluster is not known: 404 NotFound",
+            "failed to discover postgresql.cnpg.io/v1 Cluster: 404 NotFound",
         )
         .await;
 
@@ -42,7 +42,7 @@ async fn a_condition_of_any_kind_is_looked_at() {
     let list = json!({"kind": "APIResourceList", "apiVersion": "v1",
         "groupVersion": "postgresql.cnpg.io/v1", "resources": [resource]});
     api.put("/apis/postgresql.cnpg.io/v1", Some(list));
-    let unread = |seen: &str| seen.contains("Cluster \"pg\" cannot be read: 404 NotFound");
+    let unread = |seen: &str| seen.contains("failed to get Cluster \"pg\": 404 NotFound");
     asked.once(|it| unread(&it.seen)).await;
 
     put(&api, "True", "");
@@ -54,7 +54,8 @@ async fn a_condition_of_any_kind_is_looked_at() {
         .await;
 }
 
-/// An API server that runs commands in pods: what was asked, and how each ends.
+/// Fake API server for `pods/exec`. Records the request URIs, and returns a configurable exit
+/// status.
 struct Pods {
     url: String,
     asked: Arc<Mutex<Vec<String>>>,
@@ -83,7 +84,7 @@ impl Pods {
     }
 }
 
-/// What is answered to who asks for a command.
+/// WebSocket handshake callback that records the URI and selects the exec subprotocol.
 struct Doorman(Arc<Mutex<Vec<String>>>);
 
 impl Callback for Doorman {
@@ -101,7 +102,7 @@ impl Callback for Doorman {
     }
 }
 
-/// Runs a command, which prints more than anybody keeps and ends as it is to.
+/// Simulates a command that prints more output than the probe retains, then exits with `status`.
 async fn run(stream: TcpStream, asked: Arc<Mutex<Vec<String>>>, status: Arc<Mutex<Value>>) {
     let Ok(mut socket) = accept_hdr_async(stream, Doorman(asked)).await else {
         return;
@@ -133,7 +134,7 @@ async fn a_command_in_a_pod_is_good_where_it_ends_with_zero() {
         "exec",
         json!({"command": ["pg_isready", "-U", "postgres"], "container": "postgres"}),
     );
-    // Each answer is one of several messages.
+    // Each exec response takes several WebSocket messages.
     spec["interval"] = json!("500ms");
     let mut asked = Asked::with(pods.client(), &[spec]);
     asked.seen(ResultWord::Bad, "no replica is ready").await;
@@ -145,7 +146,10 @@ async fn a_command_in_a_pod_is_good_where_it_ends_with_zero() {
     ];
     asked.says().await;
     asked.prober.anew("0b5c");
-    assert_eq!(asked.until(ResultWord::Good).await.seen, "0 in pg-2");
+    assert_eq!(
+        asked.until(ResultWord::Good).await.seen,
+        "exit code 0 in pg-2"
+    );
     let path = pods.asked.lock().unwrap()[0].clone();
     assert!(
         path.starts_with("/api/v1/namespaces/db/pods/pg-2/exec?"),
@@ -159,7 +163,9 @@ async fn a_command_in_a_pod_is_good_where_it_ends_with_zero() {
 
     *pods.status.lock().unwrap() = json!({"status": "Failure", "reason": "NonZeroExitCode",
         "details": {"causes": [{"reason": "ExitCode", "message": "2"}]}});
-    asked.once(|it| it.seen.ends_with("2 in pg-2")).await;
+    asked
+        .once(|it| it.seen.ends_with("exit code 2 in pg-2"))
+        .await;
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Probes, asked by the prober of servers on loopback: small ones of ours, and real databases.
+//! Runs the prober against servers on loopback: small fakes, and real databases.
 
 mod databases;
 mod engines;
@@ -23,10 +23,10 @@ use tokio::time::{Instant, sleep};
 
 use crate::support::fake_api::FakeApi;
 
-/// How long is waited for what must come.
+/// Maximum time to wait for an expected result.
 const PATIENCE: Duration = Duration::from_mins(5);
 
-/// A run, whose probes are asked.
+/// A run with its probes and the prober that executes them.
 struct Asked {
     prober: Prober,
     probes: Vec<ProbeSpec>,
@@ -49,7 +49,7 @@ impl Asked {
         }
     }
 
-    /// What every probe says now.
+    /// Returns the current result of every probe.
     async fn says(&self) -> Vec<Answers> {
         let run = Probed {
             uid: "0b5c",
@@ -61,18 +61,19 @@ impl Asked {
         self.prober.answers(&run).await
     }
 
-    /// What the first one says, once it says that.
+    /// Waits until the first probe has the given result.
     async fn until(&self, result: ResultWord) -> Answers {
         self.once(|it| it.result == result).await
     }
 
-    /// Waits until the first one says that, in these words among others.
+    /// Waits until the first probe has the given result, with a message that contains the given
+    /// string.
     async fn seen(&self, result: ResultWord, words: &str) -> Answers {
         self.once(|it| it.result == result && it.seen.contains(words))
             .await
     }
 
-    /// What the first one says, once that is so.
+    /// Waits until the result of the first probe satisfies the predicate.
     async fn once(&self, is: impl Fn(&Answers) -> bool) -> Answers {
         let begun = Instant::now();
         loop {
@@ -80,7 +81,10 @@ impl Asked {
             if is(&says) {
                 return says;
             }
-            assert!(begun.elapsed() < PATIENCE, "still {says:?}");
+            assert!(
+                begun.elapsed() < PATIENCE,
+                "timed out; last result: {says:?}"
+            );
             sleep(Duration::from_millis(10)).await;
         }
     }
@@ -89,7 +93,7 @@ impl Asked {
         self.prober.traffic("0b5c")
     }
 
-    /// Waits until so much was measured.
+    /// Waits until the traffic statistics satisfy the predicate.
     async fn measured(&self, is: impl Fn(&Traffic) -> bool) -> Traffic {
         let begun = Instant::now();
         loop {
@@ -97,21 +101,24 @@ impl Asked {
             if is(&traffic) {
                 return traffic;
             }
-            assert!(begun.elapsed() < PATIENCE, "still {traffic:?}");
+            assert!(
+                begun.elapsed() < PATIENCE,
+                "timed out; last statistics: {traffic:?}"
+            );
             self.says().await;
             sleep(Duration::from_millis(10)).await;
         }
     }
 }
 
-/// A probe that is asked often.
+/// Returns a probe with a short interval.
 fn probe(kind: &str, spec: Value) -> Value {
     let mut probe = json!({"name": kind, "interval": "200ms", "over": "2s"});
     probe[kind] = spec;
     probe
 }
 
-/// Puts a Secret beside the experiment.
+/// Creates a Secret in the namespace of the experiment.
 fn put_secret(api: &FakeApi, name: &str, values: &[(&str, &str)]) {
     let data = values
         .iter()

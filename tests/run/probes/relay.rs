@@ -1,4 +1,4 @@
-//! A way to a server that can lose its answers, as a network does in the worst moment.
+//! TCP proxy that can drop the responses to writes, as a badly timed network failure would.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -6,23 +6,23 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
-/// A relay on loopback.
+/// A proxy on loopback.
 pub(super) struct Relay {
     pub(super) port: u16,
     way: Arc<Way>,
 }
 
-/// Where it leads, and what it does to answers.
+/// Upstream port, and whether responses are dropped.
 struct Way {
     to: u16,
     loses: AtomicBool,
 }
 
-/// The statement whose answer is lost.
+/// Statement whose response is dropped.
 const WRITE: &[u8] = b"INSERT INTO firebreak_probe";
 
 impl Relay {
-    /// One to a server at this port.
+    /// Starts a proxy to the server on this port.
     pub(super) async fn to(port: u16) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let own = listener.local_addr().unwrap().port();
@@ -40,7 +40,7 @@ impl Relay {
         Self { port: own, way }
     }
 
-    /// Whether the answers to writes are lost from now on.
+    /// Sets whether responses to writes are dropped from now on.
     pub(super) fn loses(&self, loses: bool) {
         self.way.loses.store(loses, Ordering::Relaxed);
     }
@@ -61,7 +61,7 @@ async fn pass(client: TcpStream, way: Arc<Way>) {
         true
     });
     let answers = relay(from_server, to_client, |_| !mute.load(Ordering::Relaxed));
-    // Whoever goes away ends it, for the client alone: what the server was told to do it does.
+    // A disconnect only affects the client: the server still executes what it has received.
     tokio::join!(asks, answers);
 }
 

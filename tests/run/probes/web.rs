@@ -1,4 +1,4 @@
-//! HTTP, TCP and figures.
+//! HTTP, TCP and Prometheus probes.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -16,19 +16,19 @@ use tokio::sync::watch;
 use super::{Asked, probe, put_secret};
 use crate::support::fake_api::FakeApi;
 
-/// A server that answers whatever it is told to, or not at all.
+/// HTTP server that returns a configurable response, or none.
 struct Site {
     url: String,
     said: Arc<Mutex<(u16, String)>>,
-    /// How often it was asked, and what last.
+    /// Number of requests, and the body of the last one.
     asked: Arc<AtomicU64>,
     heard: Arc<Mutex<String>>,
-    /// How many questions are open, and how many at most were.
+    /// Current and maximum number of requests in flight.
     open: Arc<Mutex<(usize, usize)>>,
     _phase: watch::Sender<Phase>,
 }
 
-/// A question that is open as long as this lives.
+/// Counts a request as in flight until it is dropped.
 struct Open(Arc<Mutex<(usize, usize)>>);
 
 impl Open {
@@ -46,7 +46,7 @@ impl Drop for Open {
     }
 }
 
-/// What is said by a server that does not answer.
+/// Status that makes the server hang instead of responding.
 const SILENT: u16 = 0;
 
 impl Site {
@@ -93,7 +93,7 @@ impl Site {
         self.asked.load(Ordering::Relaxed)
     }
 
-    /// Answers as Prometheus does.
+    /// Responds with a Prometheus vector of these values.
     fn figures(&self, values: &[&str]) {
         let series = values
             .iter()
@@ -115,12 +115,12 @@ async fn a_get_is_good_or_a_breach_by_what_is_answered() {
     site.says(503, "all is well");
     let expected = "503 Service Unavailable, expected 200 to 299";
     asked.seen(ResultWord::Bad, expected).await;
-    // The window still holds failures, until what was true before is told to be of no interest.
+    // The window still contains failures until it is reset.
     site.says(200, "all is well");
     asked.prober.anew("0b5c");
     asked.until(ResultWord::Good).await;
-    site.says(200, "who knows");
-    let expected = "\"well\" is not in the body";
+    site.says(200, "something else");
+    let expected = "the body does not contain \"well\"";
     asked.once(|it| it.seen.contains(expected)).await;
     let traffic = asked.traffic();
     assert!(
@@ -160,7 +160,7 @@ async fn a_page_over_tls_is_trusted_by_the_authority_that_is_named() {
     asked
         .seen(
             ResultWord::Bad,
-            "the Secret \"authority\" cannot be read: 404 NotFound",
+            "failed to get Secret \"authority\": 404 NotFound",
         )
         .await;
     put_secret(&api, "authority", &[("ca.crt", &certificate.authority)]);
@@ -184,11 +184,11 @@ async fn an_answer_that_does_not_come_in_time_has_failed_and_nothing_is_asked_be
         &FakeApi::default(),
         &[probe("http", json!({"url": site.url}))],
     );
-    asked.seen(ResultWord::Bad, "no answer in 0.2s").await;
+    asked.seen(ResultWord::Bad, "timed out after 0.2s").await;
     asked.measured(|it| it.asked >= 10).await;
-    // The server may notice later than we that nobody waits for an answer.
+    // The server may notice a cancelled request only after the next one has started.
     let most = site.open.lock().unwrap().1;
-    assert!(most <= 2, "{most} questions were open at once");
+    assert!(most <= 2, "{most} requests were in flight at once");
 }
 
 #[tokio::test]
@@ -206,13 +206,19 @@ async fn what_is_not_named_any_more_and_what_is_forgotten_is_asked_no_more() {
     asked
         .measured(|it| it.asked > before.0 + before.1 + 5)
         .await;
-    assert!(other.asked() <= before.1 + 1, "it is asked still");
+    assert!(
+        other.asked() <= before.1 + 1,
+        "the removed probe is still running"
+    );
 
     asked.prober.forget("0b5c");
     assert_eq!(asked.traffic().asked, 0);
     let before = site.asked();
     tokio::time::sleep(Duration::from_millis(400)).await;
-    assert!(site.asked() <= before + 1, "it is asked still");
+    assert!(
+        site.asked() <= before + 1,
+        "the probe of the forgotten run is still running"
+    );
 }
 
 #[tokio::test]
@@ -221,7 +227,10 @@ async fn a_connection_is_accepted_or_not() {
     let port = listener.local_addr().unwrap().port();
     let spec = json!({"host": "127.0.0.1", "port": port});
     let asked = Asked::new(&FakeApi::default(), &[probe("tcp", spec)]);
-    assert_eq!(asked.until(ResultWord::Good).await.seen, "accepted");
+    assert_eq!(
+        asked.until(ResultWord::Good).await.seen,
+        "connection accepted"
+    );
     let since = jiff::Timestamp::now();
     assert_eq!(asked.prober.first_failed("0b5c", since), None);
     drop(listener);
@@ -234,13 +243,13 @@ async fn a_connection_is_accepted_or_not() {
 async fn a_figure_out_of_its_bounds_is_a_breach_and_so_is_no_figure() {
     let site = Site::start(None);
     let mut asked = Asked::new(&FakeApi::default(), &[]);
-    // As a circuit breaker it is asked every five seconds: as a probe it is asked often.
+    // A circuit breaker runs only every five seconds, so use a probe with a short interval.
     let query = json!({"url": format!("{}/", site.url), "query": "sum(a{b=\"c\"})", "over": 0.25});
     asked.probes = vec![serde_json::from_value(probe("prometheus", query.clone())).unwrap()];
     site.figures(&["0.1", "0.25"]);
     assert_eq!(
         asked.until(ResultWord::Good).await.seen,
-        "2 figures within their bounds"
+        "2 values within bounds"
     );
     assert_eq!(
         *site.heard.lock().unwrap(),
@@ -268,7 +277,7 @@ async fn a_figure_out_of_its_bounds_is_a_breach_and_so_is_no_figure() {
         silence();
         asked.until(ResultWord::Bad).await;
     }
-    // These are no requests of users.
+    // Prometheus queries do not count as user traffic.
     assert_eq!(asked.traffic().asked, 0);
 
     let breaker = json!({"name": "errors", "prometheus": query});

@@ -1,5 +1,5 @@
-//! What Prometheus is told of a run, whatever happens to it: each change once, and nothing of which it was not told
-//! before that there is none yet.
+//! Metrics of runs. Each transition is counted once, and every counted series was first initialized
+//! to zero.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use super::drive::{Event, happen};
 use super::world::{Fault, World, seconds};
 use crate::server::metrics::counted as number;
 
-/// More steps than any run takes that ends.
+/// Upper bound on the number of steps of any run that terminates.
 const STEPS: usize = 4_000;
 
-/// An experiment on the database of these tests.
+/// Returns the metric labels of an experiment on the test database.
 pub(crate) fn whose(experiment: &str, fault: &str) -> Whose {
     Whose {
         namespace: "db".to_owned(),
@@ -27,7 +27,8 @@ pub(crate) fn whose(experiment: &str, fault: &str) -> Whose {
     }
 }
 
-/// Takes a run on until it is closed or goes on for ever, and tells what is counted meanwhile.
+/// Advances a run until it closes or reaches `MAX_STEPS`. Returns the samples recorded along the
+/// way.
 pub(crate) fn follow(world: &mut World, events: &[Event], whose: &Whose) -> Vec<Sample> {
     let mut left = events.to_vec();
     let (mut all, mut phase, mut entered) = (Vec::new(), world.run.status.phase, world.now);
@@ -70,7 +71,7 @@ fn page(events: &[Event], fault: Fault) -> String {
     metrics.page()
 }
 
-/// The numbers of these series, each without the labels that all of them share.
+/// Returns the values of these series. `OWN` stands for the labels that they all share.
 fn numbers(page: &str, series: &[&str]) -> Vec<String> {
     let own = "database=\"Cluster db/pg\",experiment=\"drill\",fault=\"PodKill\",namespace=\"db\"";
     let numbers = series
@@ -137,7 +138,7 @@ fn another_member_that_takes_over_the_writes_is_told_with_how_long_that_took() {
         after: seconds(10),
         what: "pg-2 leads".to_owned(),
     };
-    let took = took(&[leads]).expect("another primary");
+    let took = took(&[leads]).expect("the primary changed");
     assert!((10.0..=16.0).contains(&took), "{took}");
     let status = |value: serde_json::Value| serde_json::from_value(value).unwrap();
     let metrics = Metrics::default();
@@ -164,23 +165,24 @@ fn whatever_is_counted_was_told_as_none_before() {
     let told = told.into_iter().chain(zero_init::of_all());
     let told: BTreeSet<_> = told.map(|it| key(&it)).collect();
     let counted = of_scenarios(&whose);
-    // Checks are many, and no alarm.
+    // Pre-flight checks have many series, and no alert depends on them.
     let counted = counted.iter().filter(|it| it.family != Family::Checks);
     let unknown: BTreeSet<_> = counted.map(key).filter(|it| !told.contains(it)).collect();
     assert!(
         unknown.is_empty(),
-        "src/telemetry/metrics/zero_init.rs does not know {unknown:?}"
+        "src/telemetry/metrics/zero_init.rs does not initialize {unknown:?}"
     );
 }
 
-/// What is counted of all scenarios.
+/// Returns the samples of all scenarios.
 fn of_scenarios(whose: &Whose) -> Vec<Sample> {
     let mut counted = Vec::new();
     super::each(|_, mut it, _| counted.extend(follow(&mut it.world, &it.events, whose)));
     counted
 }
 
-/// How a run ends that is never begun: whoever finds that closes it.
+/// Outcome and reason of a run that is never started. The controller closes it as soon as it finds
+/// it.
 const NEVER_BEGUN: [&str; 2] = ["Error", "Invalid"];
 
 #[test]

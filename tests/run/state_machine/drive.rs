@@ -1,5 +1,4 @@
-//! A run from its beginning to its end, with what happens meanwhile, and with who carries it out stopped in
-//! the middle.
+//! Drives a run from start to end, with scheduled events and simulated controller crashes.
 
 use std::time::Duration;
 
@@ -10,7 +9,7 @@ use firebreak::run::spec::status::{PhaseWord, ResultWord};
 
 use crate::run::state_machine::world::{Tool, World, seconds};
 
-/// Something that happens so long after a phase was entered.
+/// An event that occurs a given time after the run enters a phase.
 #[derive(Debug, Clone)]
 pub(crate) struct Event {
     pub(crate) phase: PhaseWord,
@@ -18,26 +17,26 @@ pub(crate) struct Event {
     pub(crate) what: String,
 }
 
-/// What becomes of whoever carries the run out.
+/// Failure of the controller that executes the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Crash {
-    /// Nothing.
+    /// No failure.
     Never,
-    /// It ends at this step, once the status is stored, and before anything is done.
+    /// Crashes at this step, after storing the status and before executing any effect.
     Before(usize),
-    /// It ends at this step after it has done this much.
+    /// Crashes at this step, after executing the given number of effects.
     After(usize, usize),
-    /// At this step it stands still, another goes on, and then it does what it was about to do.
+    /// Stalls at this step while another leader continues, then executes its stale effects.
     Stale(usize),
 }
 
-/// How long who stood still stood still.
+/// Duration of the stall in `Crash::Stale`.
 const STILL: Duration = Duration::from_secs(40);
 
-/// More steps than any run takes.
+/// Upper bound on the number of steps of any run.
 const STEPS: usize = 1_200;
 
-/// Runs until the run is closed or nothing happens any more. How many steps it took.
+/// Advances the run until it closes or reaches `MAX_STEPS`. Returns the number of steps.
 pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize {
     let mut left: Vec<Event> = events.to_vec();
     let mut late: Vec<(jiff::Timestamp, Effect)> = Vec::new();
@@ -81,7 +80,7 @@ pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize 
             world.carry_out(effect);
         }
         let wait = Duration::try_from(wake.duration_since(now)).unwrap_or_default();
-        // Nobody looks at the very instant, and whoever takes over after a crash takes a while.
+        // A reconcile is never immediate, and failover after a crash takes extra time.
         let taken_over = matches!(crash, Crash::Before(at) | Crash::After(at, _) | Crash::Stale(at) if at == step);
         world.pass(
             wait.max(seconds(1))
@@ -95,16 +94,16 @@ pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize 
     STEPS
 }
 
-/// Something happens.
+/// Applies an event, written as in `scenarios.md`.
 pub(crate) fn happen(world: &mut World, what: &str) {
     let words: Vec<&str> = what.split_whitespace().collect();
     let known = to_the_database(world, &words)
         || to_the_run(world, &words)
         || to_those_it_needs(world, &words);
-    assert!(known, "{what:?} is nothing that happens");
+    assert!(known, "unknown event {what:?}");
 }
 
-/// Something happens to the database; whether that is known.
+/// Applies an event that affects the database. Returns whether it was recognized.
 fn to_the_database(world: &mut World, words: &[&str]) -> bool {
     match words {
         ["busy"] => world.busy = true,
@@ -139,7 +138,8 @@ fn to_the_database(world: &mut World, words: &[&str]) -> bool {
     true
 }
 
-/// Somebody does something to the run, or wants something else of it; whether that is known.
+/// Applies an event that affects the run, its plan or its chaos object. Returns whether it was
+/// recognized.
 fn to_the_run(world: &mut World, words: &[&str]) -> bool {
     match words {
         ["abort"] => world.run.spec.abort = true,
@@ -180,8 +180,8 @@ fn to_the_run(world: &mut World, words: &[&str]) -> bool {
     true
 }
 
-/// Something happens to those that a run needs: its tool, the API server, the guard, probes and clocks; whether that is
-/// known.
+/// Applies an event that affects a dependency of the run: the chaos tool, the API server, the
+/// webhook, probes or clocks. Returns whether it was recognized.
 fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
     match words {
         ["tool", how] => world.tool = tool(how),
@@ -199,14 +199,14 @@ fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
         ["probe", "waiting"] => world.probe = ResultWord::Waiting,
         ["probe", "silent"] => world.probe = ResultWord::Unknown,
         ["others", "hold", "it"] => world.refuses = true,
-        ["guard", "denies"] => refuse(world, "Denied", "too many"),
-        ["guard", "away"] => refuse(world, "GuardUnavailable", "no answer"),
+        ["guard", "denies"] => refuse(world, "Denied", "too many pods"),
+        ["guard", "away"] => refuse(world, "GuardUnavailable", "no response"),
         ["guard", "answers"] => world.refused = None,
         ["ledgers", "silent"] => world.silent = true,
         ["ledgers", "answer"] => world.silent = false,
         ["nothing", "can", "be", "made"] => world.makes_nothing = true,
         ["policies", "changed"] => world.forbidden = true,
-        ["refused", reason] => refuse(world, reason, "as looked at"),
+        ["refused", reason] => refuse(world, reason, "simulated"),
         ["check", name, result] => {
             let result = serde_json::from_value((*result).into()).unwrap();
             world.check = ((*name).to_owned(), result);
@@ -223,7 +223,7 @@ fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
 fn tool(how: &str) -> Tool {
     let mut all = Tool::ALL.into_iter();
     let found = all.find(|it| format!("{it:?}").to_lowercase() == how);
-    found.unwrap_or_else(|| panic!("no tool is {how:?}"))
+    found.unwrap_or_else(|| panic!("unknown tool behaviour {how:?}"))
 }
 
 fn time_of(text: &str) -> Duration {

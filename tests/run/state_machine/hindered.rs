@@ -1,4 +1,4 @@
-//! How runs end where something is in the way of whoever carries them out.
+//! Outcomes of runs whose controller is delayed or obstructed.
 
 use firebreak::run::advance;
 use firebreak::run::effect::Effect;
@@ -9,7 +9,7 @@ use super::drive::{Crash, Event, drive, happen};
 use super::world::{Fault, World, seconds};
 use super::{holds, told};
 
-/// A run to which this happens, each so many seconds after a phase was entered.
+/// Drives a run with these events, each given as phase, delay in seconds and action.
 fn run(fault: Fault, backup: BackupWord, events: &[(PhaseWord, u64, &str)]) -> World {
     let mut world = World::new(fault, backup);
     let event = |it: &(PhaseWord, u64, &str)| Event {
@@ -50,7 +50,7 @@ fn a_database_that_has_to_be_healthy_for_an_hour_is_hurt_after_that() {
     let mut world = World::new(Fault::Kill, BackupWord::Never);
     let plan = &mut world.run.plan;
     (plan.stable_before, plan.preflight) = (seconds(3_600), seconds(3_720));
-    // Nobody has answered yet at the first look.
+    // The probe has no result yet at the first observation.
     happen(&mut world, "probe silent");
     let answers = Event {
         phase: PhaseWord::Preflight,
@@ -121,7 +121,7 @@ fn whoever_takes_over_a_closed_run_stops_its_database_before_letting_it_go() {
     let lost = [(PhaseWord::Verifying, 0, "rows lost")];
     let mut world = run(Fault::Failure, BackupWord::Never, &lost);
     assert_eq!(world.run.status.phase, PhaseWord::Closed);
-    // Whoever had stored its end was gone before anything was done.
+    // The previous leader stored the final status, but stopped before executing its effects.
     world.run.held = true;
     let step = advance(&world.run, &world.seen(), world.clock());
     let first = |wanted: fn(&Effect) -> bool| step.effects.iter().position(wanted);

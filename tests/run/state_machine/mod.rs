@@ -1,9 +1,9 @@
-//! The life of a run, against a cluster in memory.
+//! Tests the run state machine against a simulated cluster.
 //!
-//! `tests/run/state_machine/scenarios.md` holds scenarios: a heading is a test, the first block is what is injected and
-//! what happens, the last block is what the run tells of itself. `UPDATE=1` rewrites what is expected. Each is
-//! run again with a crash after every step, and with a second leader at every step: its outcome stays the same,
-//! and nothing is injected twice.
+//! Each heading in `tests/run/state_machine/scenarios.md` is a scenario. Its first block gives the
+//! fault and the events, and its last block the expected timeline and outcome. `UPDATE=1` rewrites
+//! the expected blocks. Each scenario is repeated with a crash after every step, and with a second
+//! leader at every step: the outcome must not change, and nothing may be injected twice.
 
 pub(crate) mod counted;
 pub(crate) mod drive;
@@ -23,14 +23,14 @@ use world::{Fault, World, seconds};
 
 use crate::judge::spec::{Section, sections};
 
-/// A scenario as it is written.
+/// A parsed scenario.
 struct Scenario {
     world: World,
     events: Vec<Event>,
 }
 
 fn phase(word: &str) -> PhaseWord {
-    serde_json::from_value(word.into()).unwrap_or_else(|_| panic!("{word:?} is no phase"))
+    serde_json::from_value(word.into()).unwrap_or_else(|_| panic!("unknown phase {word:?}"))
 }
 
 fn scenario(text: &str) -> Scenario {
@@ -54,7 +54,7 @@ fn scenario(text: &str) -> Scenario {
                 let after = after.trim_start_matches('+').trim_end_matches('s');
                 events.push((phase(word), after.parse().unwrap(), value.to_owned()));
             }
-            other => panic!("{other:?} is nothing that is given"),
+            other => panic!("unknown scenario key {other:?}"),
         }
     }
     let mut world = World::new(fault, backup);
@@ -72,7 +72,7 @@ fn scenario(text: &str) -> Scenario {
     }
 }
 
-/// What the run tells of itself.
+/// Renders the timeline and outcome of the run.
 fn told(world: &World) -> String {
     let status = &world.run.status;
     let begun = world.run.created;
@@ -93,7 +93,7 @@ fn told(world: &World) -> String {
         writeln!(text, "score {score}").unwrap();
     }
     if !world.told.is_empty() {
-        writeln!(text, "people were told: {}", world.told.join(", ")).unwrap();
+        writeln!(text, "notifications: {}", world.told.join(", ")).unwrap();
     }
     text
 }
@@ -149,12 +149,12 @@ fn who_ends_a_run_can_say_why() {
         let step = advance(&world.run, &world.seen(), world.now);
         step.status.message.unwrap()
     };
-    assert_eq!(told(" "), "somebody ended it");
-    assert_eq!(told("a\nfire"), "somebody ended it: a\\u{a}fire");
+    assert_eq!(told(" "), "aborted by a user");
+    assert_eq!(told("a\nfire"), "aborted by a user: a\\u{a}fire");
     assert!(told(&"x".repeat(9_000)).len() < 300);
 }
 
-/// What holds of every run, whatever happened.
+/// Asserts the invariants that hold for every run.
 fn holds(world: &World, name: &str) {
     let status = &world.run.status;
     assert!(
@@ -167,34 +167,43 @@ fn holds(world: &World, name: &str) {
     if status.phase == PhaseWord::Closed {
         closed(world, status, name);
     } else {
-        // Once nothing of the fault is left, what was promised may be given back before all is cleared away.
+        // Once the fault is gone, the reservation may be released before cleanup has finished.
         let cleared = status.phase == PhaseWord::Closing && !world.is_live();
         assert!(
             world.injected == 0 || world.promised || cleared,
-            "{name}: it is open and holds nothing"
+            "{name}: run is open but holds no reservation"
         );
     }
 }
 
-/// Nothing is left of a run that is closed, and what it says is true.
+/// Asserts that a closed run left nothing behind, and that its status is accurate.
 fn closed(world: &World, status: &ExperimentRunStatus, name: &str) {
-    assert!(!world.is_live(), "{name}: closed, and the fault is there");
+    assert!(
+        !world.is_live(),
+        "{name}: closed, but the fault is still active"
+    );
     assert!(
         !world.has_object(),
-        "{name}: closed, and its object is there"
+        "{name}: closed, but the chaos object still exists"
     );
-    assert!(!world.promised, "{name}: closed, and it holds something");
-    assert!(!world.run.held, "{name}: closed, and it is kept");
+    assert!(
+        !world.promised,
+        "{name}: closed, but the reservation is still held"
+    );
+    assert!(
+        !world.run.held,
+        "{name}: closed, but the finalizer is still set"
+    );
     let outcome = status.outcome.unwrap();
     let quiet = [OutcomeWord::Skipped, OutcomeWord::Error].contains(&outcome);
     let tampered = status.reason.as_deref() == Some("StatusTampered");
     assert!(
         world.injected == 0 || !quiet || tampered,
-        "{name}: {outcome:?}, and it was injected"
+        "{name}: {outcome:?}, but the fault was injected"
     );
     assert!(
         world.injected == 1 || outcome != OutcomeWord::Passed,
-        "{name}: passed, and nothing was injected"
+        "{name}: passed, but nothing was injected"
     );
     let lasts = world.run.plan.lasts.filter(|_| !world.run.plan.ends_itself);
     if let (OutcomeWord::Passed, Some(lasts)) = (outcome, lasts) {
@@ -209,7 +218,7 @@ fn closed(world: &World, status: &ExperimentRunStatus, name: &str) {
     let news = early.map(|it| it.reason.as_str());
     for reason in news.chain(stuck.map(|_| "CleanupStuck")) {
         let told = world.told.iter().any(|it| it == reason);
-        assert!(told, "{name}: nobody was told of {reason}");
+        assert!(told, "{name}: no Event was emitted for {reason}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Runs to which anything happens at any time.
+//! Randomized tests in which any event can occur in any phase.
 
 use firebreak::run::spec::sanctioned::BackupWord;
 use firebreak::run::spec::status::PhaseWord;
@@ -70,7 +70,7 @@ const HAPPENINGS: [&str; 48] = [
     "replicas lag",
 ];
 
-/// How many runs are tried; `FIREBREAK_CASES` says otherwise.
+/// Default number of runs. Override it with `FIREBREAK_CASES`.
 const CASES: usize = 5_000;
 
 #[test]
@@ -104,7 +104,7 @@ fn whatever_happens_nothing_is_injected_twice_and_nothing_is_left() {
         let name = format!("seed {seed}, case {case}: {fault:?} {crash:?} {events:?}");
         drive(&mut world, &events, crash);
         holds(&world, &name);
-        // Whatever was wrong is mended: then every run comes to its end.
+        // Once all failures are cleared, every run must close.
         for what in [
             "tool good",
             "sight",

@@ -1,5 +1,5 @@
-//! A cluster in memory, in which time passes when it is told to: one database, a chaos tool that behaves in
-//! one of several ways, a store that compares and swaps, and a guard that lets nothing be injected twice.
+//! Simulated cluster with a manual clock: one database, a chaos tool with selectable behaviour, a
+//! compare-and-swap status store, and a webhook that prevents a second injection.
 
 use std::time::Duration;
 
@@ -24,22 +24,22 @@ use firebreak::run::state::Run;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-/// What is injected.
+/// The injected fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fault {
-    /// A pod is killed, by a chaos object.
+    /// A chaos object kills a pod.
     Kill,
-    /// A pod fails for a minute, by a chaos object.
+    /// A chaos object makes a pod fail for a minute.
     Failure,
-    /// Packets are delayed for a minute, by a chaos object.
+    /// A chaos object delays packets for a minute.
     Delay,
-    /// A pod is deleted by firebreak itself.
+    /// firebreak deletes a pod itself.
     Native,
-    /// A pod is cut off for a minute by a NetworkPolicy of ours, which nobody else ends.
+    /// firebreak isolates a pod for a minute with a NetworkPolicy, which only firebreak removes.
     Partition,
-    /// The workload has a pod less for a minute.
+    /// The workload is scaled down by one pod for a minute.
     Scale,
-    /// The node of a pod takes no others for a minute.
+    /// The node of a pod is cordoned for a minute.
     Cordon,
 }
 
@@ -81,12 +81,12 @@ impl Fault {
         !matches!(self, Self::Native) && self.undo().is_empty()
     }
 
-    /// Whether firebreak does it by itself.
+    /// Whether firebreak injects the fault without a chaos tool.
     fn is_native(self) -> bool {
         !self.has_object() || self == Self::Partition
     }
 
-    /// What has to be put back.
+    /// Returns the changes that must be reverted.
     fn undo(self) -> Vec<UndoStatus> {
         let undo = |what, kind: &str, replicas| UndoStatus {
             what,
@@ -105,18 +105,18 @@ impl Fault {
     }
 }
 
-/// How the tool behaves.
+/// Behaviour of the chaos tool. Scenarios refer to the variants by their lower-case names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tool {
-    /// It does as it is told.
+    /// Works correctly.
     Good,
-    /// It is not there.
+    /// Is not running.
     Away,
-    /// It says that it is in effect, and nothing is.
+    /// Reports the fault as injected, but does nothing.
     Lies,
-    /// It begins, and does not end when it is told to.
+    /// Injects the fault, but ignores requests to stop it.
     Deaf,
-    /// It cannot carry it out.
+    /// Fails to inject the fault.
     Fails,
 }
 
@@ -124,12 +124,12 @@ impl Tool {
     pub(crate) const ALL: [Self; 5] = [Self::Good, Self::Away, Self::Lies, Self::Deaf, Self::Fails];
 }
 
-/// A chaos object.
+/// A simulated chaos object.
 #[derive(Debug, Clone)]
 struct Made {
     uid: u32,
     fence: String,
-    /// What it says of its fence now.
+    /// Current value of the fence annotation.
     says: String,
     begun: Option<Timestamp>,
     acted: bool,
@@ -137,67 +137,67 @@ struct Made {
     deleting: bool,
 }
 
-/// All there is.
+/// State of the simulation.
 #[derive(Debug, Clone)]
 #[expect(
     clippy::struct_excessive_bools,
-    reason = "each is something that somebody switches on or off by itself"
+    reason = "each flag is toggled independently"
 )]
 pub(crate) struct World {
     pub(crate) now: Timestamp,
-    /// How many seconds the clock of whoever carries the run out is ahead.
+    /// Seconds by which the controller's clock is ahead.
     pub(crate) ahead: i64,
     pub(crate) run: Run,
     pub(crate) version: u64,
     pub(crate) fault: Fault,
     pub(crate) tool: Tool,
     pub(crate) members: Vec<Member>,
-    /// One that somebody has taken away for good.
+    /// Index of a member that was permanently removed.
     pub(crate) away: Option<usize>,
     back: Vec<Option<Timestamp>>,
     uids: u32,
     object: Option<Made>,
-    /// Whether somebody has stopped it who is not us.
+    /// Whether the chaos object was paused externally.
     paused: bool,
-    /// Whether something is not as it was before the run.
+    /// Whether a native change has not been reverted yet.
     changed: bool,
-    /// How often the guard let a chaos object of this run be made, and pods were removed.
+    /// Number of injections: admitted chaos objects, pod deletions and native changes.
     pub(crate) injected: u32,
-    /// How often a pod was taken down by the fault.
+    /// Number of times that the fault hit a pod.
     pub(crate) struck: u32,
     pub(crate) promised: bool,
     pub(crate) refuses: bool,
-    /// Whether the ledgers do not answer.
+    /// Whether ledger requests get no response.
     pub(crate) silent: bool,
-    /// Whether the API server makes no object of anybody's.
+    /// Whether the API server rejects creating objects and applying native changes.
     pub(crate) makes_nothing: bool,
-    /// Why nobody can be chosen, or may be hit.
+    /// Reason why no target can be selected or hit.
     pub(crate) refused: Option<Refused>,
     pub(crate) forbidden: bool,
-    /// What else was looked at, with what was found.
+    /// Name and result of an additional pre-flight check.
     pub(crate) check: (String, ResultWord),
     pub(crate) unhealthy: bool,
     pub(crate) failing: bool,
     pub(crate) lag: Option<Duration>,
     pub(crate) backup: Option<Timestamp>,
-    /// Whether that is the one that the run has asked for.
+    /// Whether `backup` was requested by the run.
     backed_up: bool,
-    /// Whether nothing tells who takes writes.
+    /// Whether the primary is unknown.
     pub(crate) untold: bool,
     pub(crate) breaks_backup: bool,
     pub(crate) stopped: bool,
     pub(crate) closed: Option<Closed>,
     pub(crate) blind: bool,
-    /// Whether the chaos object alone cannot be read.
+    /// Whether only the chaos object is unreadable.
     pub(crate) hidden: bool,
     pub(crate) busy: bool,
     pub(crate) probe: ResultWord,
     pub(crate) lost: bool,
-    /// Whether the tool has begun a second time.
+    /// Whether the tool has started the fault a second time.
     pub(crate) again: bool,
-    /// How often the spec of the database was changed.
+    /// `metadata.generation` of the database.
     pub(crate) generation: i64,
-    /// How long a member takes to come back.
+    /// Time that a member takes to recover.
     pub(crate) returns: Duration,
     pub(crate) told: Vec<String>,
     pub(crate) phases: Vec<PhaseWord>,
@@ -207,10 +207,10 @@ pub(crate) fn seconds(count: u64) -> Duration {
     Duration::from_secs(count)
 }
 
-/// A run that was just made.
+/// Returns a newly created run.
 fn run(fault: Fault, backup: BackupWord, now: Timestamp) -> Run {
     let spec = SanctionedExperimentSpec {
-        hypothesis: "it comes back".to_owned(),
+        hypothesis: "the database recovers".to_owned(),
         native: fault.is_native().then(NativeSpec::default),
         backup: BackupSpec {
             before: backup,
@@ -302,12 +302,12 @@ impl World {
         }
     }
 
-    /// What time it is to whoever carries the run out.
+    /// Returns the time on the controller's clock.
     pub(crate) fn clock(&self) -> Timestamp {
         self.now + SignedDuration::from_secs(self.ahead)
     }
 
-    /// Time passes, and what happens by itself happens.
+    /// Advances time, letting members recover and the tool act.
     pub(crate) fn pass(&mut self, time: Duration) {
         self.now += time;
         for index in 0..self.members.len() {
@@ -364,7 +364,7 @@ impl World {
         }
     }
 
-    /// A pod that fails is let go.
+    /// Ends a pod failure, so that the pod starts to recover.
     fn let_go(&mut self) {
         if self.fault == Fault::Failure && self.members[1].restarts % 2 == 1 {
             self.members[1].restarts += 1;
@@ -372,7 +372,7 @@ impl World {
         }
     }
 
-    /// A member is taken down: as the same instance, or for another one.
+    /// Takes a member down, either keeping the pod or replacing it.
     fn take_down(&mut self, index: usize, stays: bool) {
         self.struck += 1;
         self.members[index].ready = false;
@@ -383,7 +383,7 @@ impl World {
         }
     }
 
-    /// Another instance of a member comes.
+    /// Replaces a member with a new pod.
     pub(crate) fn replace(&mut self, index: usize) {
         self.uids += 1;
         self.members[index].uid = format!("uid-{}", self.uids);
@@ -392,7 +392,7 @@ impl World {
         self.back[index] = Some(self.now + self.returns);
     }
 
-    /// Whether anything of the fault is in effect.
+    /// Whether any part of the fault is active.
     pub(crate) fn is_live(&self) -> bool {
         let by_object = self.own().is_some_and(|object| {
             !object.stopped && !matches!(self.tool, Tool::Fails) && self.tool != Tool::Away
@@ -400,18 +400,19 @@ impl World {
         self.changed || by_object && self.fault.has_object()
     }
 
-    /// Whether its chaos object is there.
+    /// Whether the run's chaos object exists.
     pub(crate) fn has_object(&self) -> bool {
         self.own().is_some()
     }
 
-    /// The chaos object, if it is the run's and nobody else's.
+    /// Returns the chaos object if it belongs to the run.
     fn own(&self) -> Option<&Made> {
         let fence = self.run.status.fence.as_ref();
         self.object.as_ref().filter(|it| Some(&it.fence) == fence)
     }
 
-    /// Somebody makes an object of the name that the run uses, in the place of its own where that is there.
+    /// Creates a foreign object with the name that the run uses, replacing the run's own if it
+    /// exists.
     pub(crate) fn take_name(&mut self) {
         if self.own().is_some() {
             self.let_go();
@@ -428,28 +429,28 @@ impl World {
         });
     }
 
-    /// Somebody deletes the chaos object.
+    /// Deletes the chaos object externally. It terminates once the tool has stopped the fault.
     pub(crate) fn lose_object(&mut self) {
         if let Some(object) = &mut self.object {
             object.deleting = true;
         }
     }
 
-    /// Somebody takes off the chaos object what tells whose it is.
+    /// Removes the fence that ties the chaos object to its run.
     pub(crate) fn unmark_object(&mut self) {
         if let Some(object) = &mut self.object {
             object.says.clear();
         }
     }
 
-    /// The chaos object has done what it does before it was to.
+    /// Ends the fault earlier than planned.
     pub(crate) fn end_object(&mut self) {
         if let Some(object) = &mut self.object {
             object.stopped = true;
         }
     }
 
-    /// Somebody has the tool end what it does, or go on with it.
+    /// Pauses or resumes the chaos object externally.
     pub(crate) fn pause_object(&mut self, pause: bool) {
         self.paused = pause;
         if let Some(object) = &mut self.object {
@@ -457,14 +458,14 @@ impl World {
         }
     }
 
-    /// The chaos object is there no more.
+    /// Removes the chaos object immediately.
     pub(crate) fn remove_object(&mut self) {
         self.object = None;
     }
 
-    /// What the shell would see.
+    /// Returns what the controller would observe.
     pub(crate) fn seen(&self) -> Observed {
-        let blind = |what: &str| Err::<(), _>(format!("{what} cannot be read"));
+        let blind = |what: &str| Err::<(), _>(format!("{what} is unreachable"));
         let sight = |ok: bool, what: &str| if ok { Ok(()) } else { blind(what) };
         let open = sight(!self.blind, "the API server");
         let subject = match &open {
@@ -472,37 +473,39 @@ impl World {
             Err(why) => Sight::Blind(why.clone()),
         };
         let object = match &open {
-            Ok(()) if self.hidden => Sight::Blind("it cannot be read".to_owned()),
+            Ok(()) if self.hidden => Sight::Blind("failed to get the chaos object".to_owned()),
             Ok(()) => Sight::Seen(self.object.as_ref().map(|it| self.sighting(it))),
             Err(why) => Sight::Blind(why.clone()),
         };
         let promise = match (&open, self.promised, self.refuses) {
             (Err(why), ..) => Promise::Unknown(why.clone()),
-            _ if self.silent => Promise::Unknown("no answer".to_owned()),
+            _ if self.silent => Promise::Unknown("no response".to_owned()),
             (Ok(()), true, _) => Promise::Held,
-            (Ok(()), false, true) => Promise::Refused("another holds it".to_owned()),
+            (Ok(()), false, true) => Promise::Refused("reserved by another experiment".to_owned()),
             (Ok(()), false, false) => Promise::None,
         };
         let choosing = self.run.status.phase == PhaseWord::Reserving && !self.blind;
         Observed {
             stopped: self.stopped.then(|| "an incident".to_owned()),
             closed: self.closed.clone(),
-            forbidden: self.forbidden.then(|| "policy p denies it now".to_owned()),
+            forbidden: self
+                .forbidden
+                .then(|| "policy p now denies the fault".to_owned()),
             subject,
             checks: vec![Check {
                 name: self.check.0.clone(),
                 result: self.check.1,
-                seen: "as looked at".to_owned(),
+                seen: "simulated".to_owned(),
             }],
             probes: vec![Answers {
                 name: "writes".to_owned(),
                 result: self.probe,
-                seen: "as asked".to_owned(),
-                data: self.lost.then(|| "3 rows are lost".to_owned()),
+                seen: "simulated".to_owned(),
+                data: self.lost.then(|| "3 rows lost".to_owned()),
             }],
             backup: match (self.backup, self.breaks_backup) {
                 (None, _) => Backup::Never,
-                (Some(_), true) => Backup::Failed("no room".to_owned()),
+                (Some(_), true) => Backup::Failed("no space left".to_owned()),
                 (Some(at), false) if self.now < at => Backup::Running,
                 (Some(finished), false) => Backup::At {
                     finished,
@@ -521,11 +524,11 @@ impl World {
         }
     }
 
-    /// Whether each thing that the run changes is as before.
+    /// Returns, for each change made by the run, whether it has been reverted.
     fn put_back(&self) -> Vec<Sight<bool>> {
         let look = |_| {
             if self.blind {
-                Sight::Blind("the API server cannot be read".to_owned())
+                Sight::Blind("the API server is unreachable".to_owned())
             } else {
                 Sight::Seen(!self.changed)
             }
@@ -533,10 +536,11 @@ impl World {
         self.run.status.undo.iter().map(look).collect()
     }
 
-    /// Its operator is at work while a member is missing, and tells so.
+    /// Returns the state of the database. Its operator reports being busy while a member is not
+    /// ready.
     fn subject(&self) -> Subject {
         let mending = !self.busy && self.members.iter().any(|it| !it.ready);
-        let mended = || mending.then(|| "a member is brought back".to_owned());
+        let mended = || mending.then(|| "a member is recovering".to_owned());
         let fewer = self.changed && self.fault == Fault::Scale;
         let there = self.members.iter().enumerate();
         let there = there.filter(|(index, _)| self.away != Some(*index));
@@ -547,11 +551,13 @@ impl World {
             minimum: 2,
             members,
             has_primary: !self.untold,
-            unhealthy: self.unhealthy.then(|| "it says so".to_owned()),
+            unhealthy: self
+                .unhealthy
+                .then(|| "reported by the operator".to_owned()),
             failing: self.failing.then(|| "node-2 is not ready".to_owned()),
             busy: self
                 .busy
-                .then(|| "a backup runs".to_owned())
+                .then(|| "a backup is running".to_owned())
                 .or_else(mended),
             mending,
             lag: self.lag,
@@ -601,7 +607,7 @@ impl World {
         }
     }
 
-    /// The status is stored, unless somebody else has stored one since `version`.
+    /// Stores the status, unless another write has happened since `version`.
     pub(crate) fn store(&mut self, status: &ExperimentRunStatus, version: u64) -> bool {
         if version != self.version {
             return false;
@@ -614,7 +620,7 @@ impl World {
         true
     }
 
-    /// Something is done, as the API server and our webhook let it be done.
+    /// Executes an effect, subject to the checks of the API server and the webhook.
     pub(crate) fn carry_out(&mut self, effect: &Effect) {
         match effect {
             Effect::Hold => self.run.held = true,
@@ -625,7 +631,7 @@ impl World {
                     self.backup = Some(self.now + seconds(60));
                 }
             }
-            // What is held already is not given up because more is refused.
+            // A denied request does not release an existing reservation.
             Effect::Reserve => self.promised |= !self.refuses,
             Effect::Release => self.promised = false,
             Effect::Create(_) => self.create(),
@@ -649,13 +655,13 @@ impl World {
                     self.object = None;
                 }
             }
-            // It is asked for again, and made once.
+            // The effect is repeated, but the EmergencyStop is created only once.
             Effect::Halt { .. } if self.told.iter().any(|it| it == "Halt") => {}
             Effect::Halt { .. } => {
                 self.stopped = true;
                 self.told.push("Halt".to_owned());
             }
-            // It is asked for again, and told once.
+            // The effect is repeated, but the Event is emitted only once.
             Effect::Tell { reason, .. } if self.told.contains(reason) => {}
             Effect::Tell { reason, .. } => self.told.push(reason.clone()),
             Effect::Apply if self.fault == Fault::Native => self.remove(),
@@ -665,7 +671,7 @@ impl World {
         }
     }
 
-    /// The targets are removed, as the instances that they were.
+    /// Deletes the pinned pods, if they still have the pinned UIDs.
     fn remove(&mut self) {
         let pinned = self.run.status.pinned.clone();
         for pod in pinned.into_iter().flatten() {
@@ -677,7 +683,8 @@ impl World {
         }
     }
 
-    /// Something is changed that has to be put back, while the run is stored as it was when that was asked for.
+    /// Applies a change that must be reverted later, but only while the stored phase is still
+    /// `Injecting`.
     fn change(&mut self) {
         let injecting = self.run.status.phase == PhaseWord::Injecting;
         if self.changed || self.makes_nothing || !injecting {
@@ -688,7 +695,7 @@ impl World {
         self.struck += 1;
     }
 
-    /// What was changed is as before, whoever did that.
+    /// Reverts the change, on behalf of the run or an external actor.
     pub(crate) fn change_back(&mut self) {
         if self.changed && self.fault == Fault::Scale {
             self.replace(1);
@@ -701,7 +708,8 @@ impl World {
         (uid.is_some() && uid == object.uid).then_some(true)
     }
 
-    /// The fence: nothing is made but in the phase of injection, and nothing once something was.
+    /// Creates the chaos object if the fence allows it: only in the `Injecting` phase, and only
+    /// once.
     fn create(&mut self) {
         let status = &self.run.status;
         let recorded = status.chaos_object.as_ref().and_then(|it| it.uid.clone());
