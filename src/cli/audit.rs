@@ -1,4 +1,5 @@
-//! `firebreak audit`: what stands in a cluster already, judged again, as `serve` does it in the background.
+//! `firebreak audit`: judges the existing objects of a cluster again, like the background audit of
+//! `serve`.
 
 use std::io::Write;
 
@@ -31,21 +32,21 @@ use crate::run::sanctioned::KIND;
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]
 pub struct Auditing {
-    /// What is judged: files, directories, or `-` for standard input. Without them all that the cluster has:
-    /// chaos that may still inject, sanctioned experiments, and databases
+    /// Files or directories to audit, or `-` for standard input. If omitted, audits the whole
+    /// cluster: chaos objects that can still inject faults, sanctioned experiments and databases
     paths: Vec<String>,
     #[command(flatten)]
     asking: Asking,
 }
 
-/// What was read, and what of it is judged beside databases.
+/// The loaded inputs, and the subjects to judge in addition to the databases.
 type Read = (Loaded, Vec<Subject>);
 
 impl Auditing {
-    /// Judges everything that stands there and writes the verdicts.
+    /// Judges all existing objects and writes the verdicts.
     ///
     /// # Errors
-    /// When the cluster or a policy cannot be read, or the output cannot be written.
+    /// Fails if the cluster or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let instead = Instead::read(&self.asking.policy)?;
         let (loaded, more) = self.read(!instead.has_policies())?;
@@ -71,7 +72,7 @@ impl Auditing {
         self.asking.answer(question, again, out)
     }
 
-    /// Reads it, and the policies of a live cluster where that is `policed`.
+    /// Loads the objects to audit. With `with_policies`, also loads the policies of a live cluster.
     fn read(&self, policed: bool) -> anyhow::Result<Read> {
         let inputs = &self.asking.inputs;
         if !self.paths.is_empty() {
@@ -83,13 +84,13 @@ impl Auditing {
             return live(&inputs.meant.live, policed, now);
         }
         if inputs.meant.world.is_empty() {
-            bail!("nothing to audit, expected PATHS, --world or --context");
+            bail!("nothing to audit: specify PATHS, --world or --context");
         }
         world(&Reader::at(&inputs.home()?), &inputs.meant.world, now)
     }
 }
 
-/// What stands in a live cluster.
+/// Loads the existing objects of a live cluster.
 fn live(access: &Live, policed: bool, now: Option<Timestamp>) -> anyhow::Result<Read> {
     let Found { cluster, permitted } = access.read(policed)?;
     let inventory = cluster.inventory();
@@ -100,7 +101,7 @@ fn live(access: &Live, policed: bool, now: Option<Timestamp>) -> anyhow::Result<
         Ok(experiments) => standing.extend(experiments),
         Err(why) => failures.push(Failure::at(
             Source::whole("the live cluster"),
-            format!("sanctioned experiments are not judged: {why}"),
+            format!("skipped SanctionedExperiments: {why}"),
         )),
     }
     let sight = Sight::of(access, &cluster);
@@ -119,7 +120,8 @@ fn live(access: &Live, policed: bool, now: Option<Timestamp>) -> anyhow::Result<
     Ok((loaded, standing.into_iter().map(subject).collect()))
 }
 
-/// An object of a live cluster. It stands in no file; for those who need one its name is as good.
+/// Wraps an object of a live cluster. It has no file, so a path built from its name stands in for
+/// output formats that need one.
 fn subject(object: Object) -> Subject {
     let it = object.reference();
     let place = ["cluster", &it.namespace, &it.kind, &it.name];
@@ -130,7 +132,7 @@ fn subject(object: Object) -> Subject {
     }
 }
 
-/// What stands in a cluster that was recorded.
+/// Loads the existing objects of a recorded cluster.
 fn world(reader: &Reader<'_>, paths: &[String], now: Option<Timestamp>) -> anyhow::Result<Read> {
     let mut world = recorded(reader, paths)?;
     let mut vicinity = Vicinity::default();
@@ -160,7 +162,6 @@ fn world(reader: &Reader<'_>, paths: &[String], now: Option<Timestamp>) -> anyho
     Ok((loaded, others.into_iter().map(written).collect()))
 }
 
-/// An object of a file.
 fn written(manifest: Manifest) -> Subject {
     Subject {
         source: Source::from(&manifest),

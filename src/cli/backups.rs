@@ -1,4 +1,4 @@
-//! What databases get of the backup defaults: the answer of the webhook, on manifests.
+//! Previews what the mutating webhook would add to database manifests from BackupDefaults.
 
 use std::io::Write;
 
@@ -14,21 +14,21 @@ use crate::backup::{self, Companions, Injection, Why, additions};
 use crate::object::Object;
 use crate::request::Request;
 
-/// How many lines stand around a change.
+/// Number of context lines around each change in a diff.
 const CONTEXT: usize = 3;
 
-/// What one database gets.
+/// The backup configuration that one database would receive.
 pub struct Answer {
     source: Source,
     before: Object,
     after: Object,
     injection: Injection,
     beside: Companions,
-    /// Why it has no backups as it is written.
+    /// Reason that the database has no backups as submitted.
     lacks: Option<String>,
-    /// Why it has none with what it gets either.
+    /// Reason that it still has no backups after the defaults are applied.
     remains: Option<String>,
-    /// What else whoever reads this should know.
+    /// Additional notes for the user.
     notes: Vec<String>,
     assumed: Vec<String>,
 }
@@ -36,31 +36,33 @@ pub struct Answer {
 /// A database without backups.
 #[derive(Debug, Clone, Serialize)]
 pub struct Unprotected {
-    /// Where it stands.
+    /// Location of the manifest.
     pub source: Source,
-    /// What it is.
+    /// Identity of the database.
     pub object: Named,
-    /// Why it has none.
+    /// Reason that it has no backups.
     pub reason: String,
-    /// The BackupDefaults of which it gets some when it is applied; `null` where it gets none.
+    /// Name of the BackupDefaults that would add backups when it is applied, or `null` if none
+    /// would.
     pub defaults: Option<String>,
-    /// Why it gets none, or empty.
+    /// Reason that no backups would be added. Empty if they would.
     pub left: String,
 }
 
 impl Unprotected {
-    /// What is said of it, behind its name and `has`.
+    /// Returns the message that follows "NAME has".
     #[must_use]
     pub fn sentence(&self) -> String {
         let what = match &self.defaults {
-            Some(name) => format!("BackupDefaults {name} would give it some"),
+            Some(name) => format!("BackupDefaults {name} would add them"),
             None => self.left.clone(),
         };
         format!("no backups: {}; {what}", self.reason)
     }
 }
 
-/// What a database gets.
+/// Computes the backups that a database would receive. Returns `None` if the subject is not a
+/// database.
 #[must_use]
 pub fn answer(asked: &Asked<'_>) -> Option<Answer> {
     let (request, defaults, known) = (&asked.subject.request, asked.defaults, asked.known);
@@ -94,7 +96,7 @@ pub fn answer(asked: &Asked<'_>) -> Option<Answer> {
     })
 }
 
-/// What an object is called, and where it stands.
+/// Formats the location and name of an object.
 #[must_use]
 pub fn title(source: &Source, it: &Named) -> String {
     format!("{}{it}", source.place())
@@ -104,17 +106,17 @@ fn is(injection: &Injection, why: Why) -> bool {
     injection.left.as_ref().is_some_and(|left| left.why == why)
 }
 
-/// What the author can do about a schema that is not known.
+/// Returns a hint that tells the user how to supply a missing schema.
 #[must_use]
 pub fn missing_definition(object: &Object) -> String {
     let reference = object.reference();
     format!(
-        "the schema of {} is not here: give the CustomResourceDefinition of {} too",
+        "the schema of {} is unknown: include the CRD from {} in the inputs",
         reference.kind, reference.group
     )
 }
 
-/// The object as it is stored.
+/// Returns the patched object, as the API server would store it.
 fn patched(request: &Request, injection: &Injection) -> Option<Object> {
     let before = request.object.as_ref()?;
     let after = Object::new(injection.applied(before)?).ok()?;
@@ -122,13 +124,13 @@ fn patched(request: &Request, injection: &Injection) -> Option<Object> {
 }
 
 impl Answer {
-    /// The database as it is written.
+    /// Returns the database as submitted.
     #[must_use]
     pub fn object(&self) -> &Object {
         &self.before
     }
 
-    /// Whether anything is added to it or beside it.
+    /// Whether the database is patched or gets companion objects.
     #[must_use]
     pub fn gets(&self) -> bool {
         !self.injection.patch.is_empty() || !self.beside.objects.is_empty()
@@ -138,12 +140,12 @@ impl Answer {
         title(&self.source, &Named::from(self.before.reference()))
     }
 
-    /// Why it gets no backups.
+    /// Explains why no backups are added.
     fn left(&self) -> String {
         let left = self.injection.left.as_ref();
         let message = left.filter(|it| it.why != Why::Companions);
         let message = message.map(|it| it.message.clone());
-        let idle = || "what would be added makes none".to_owned();
+        let idle = || "the added settings would not take any backups".to_owned();
         let message = message.or_else(|| self.gets().then(idle));
         message
             .into_iter()
@@ -152,7 +154,8 @@ impl Answer {
             .join("; ")
     }
 
-    /// What it gets in few words: the pointers and kinds of what is added, or why nothing is.
+    /// Returns a short summary: the JSON pointers and kinds that are added, or the reason that
+    /// nothing is.
     #[must_use]
     pub fn gist(&self) -> String {
         let pointers = additions(&self.injection.patch).map(|(pointer, _)| pointer);
@@ -167,7 +170,7 @@ impl Answer {
         }
     }
 
-    /// What is said of it where it has no backups.
+    /// Returns the report entry for the database if it has no backups as submitted.
     #[must_use]
     pub fn unprotected(&self) -> Option<Unprotected> {
         let reason = self.lacks.clone()?;
@@ -181,7 +184,7 @@ impl Answer {
         })
     }
 
-    /// The defaults that it gets backups of.
+    /// Returns the name of the BackupDefaults that applies.
     fn defaults(&self) -> Option<String> {
         self.injection
             .defaults
@@ -189,23 +192,23 @@ impl Answer {
             .or_else(|| self.beside.defaults.clone())
     }
 
-    /// Writes what is added, as a diff of what is stored.
+    /// Writes the additions as a diff of the stored object.
     ///
     /// # Errors
-    /// When it cannot be written.
+    /// Fails if the output cannot be written.
     pub fn diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
         let title = self.title();
         match (self.defaults().filter(|_| self.gets()), &self.remains) {
             (Some(name), None) => {
-                writeln!(out, "{title} gets backups of BackupDefaults {name}")?;
+                writeln!(out, "{title} gets backups from BackupDefaults {name}")?;
             }
             (Some(name), Some(why)) => {
                 writeln!(
                     out,
-                    "{title} gets no backups by what BackupDefaults {name} adds: {why}"
+                    "{title} still has no backups with BackupDefaults {name}: {why}"
                 )?;
             }
-            (None, _) => writeln!(out, "{title} is left as it is: {}", self.left())?,
+            (None, _) => writeln!(out, "{title} is unchanged: {}", self.left())?,
         }
         self.remarks(out)?;
         if !self.injection.patch.is_empty() {
@@ -234,10 +237,10 @@ impl Answer {
     }
 }
 
-/// Writes what becomes of a database by BackupDefaults of this name, as a diff of what is stored.
+/// Writes a diff of a database before and after the BackupDefaults `name` is applied.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Fails if the output cannot be written.
 pub fn stored(
     out: &mut dyn Write,
     (source, name): (&Source, &str),
@@ -258,10 +261,11 @@ fn unified(
     Ok(())
 }
 
-/// Says of each database that it has no backups, and what would give it some.
+/// Writes a warning for each database without backups, naming the BackupDefaults that would add
+/// them.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Fails if the output cannot be written.
 pub fn notices(out: &mut dyn Write, answers: &[Answer]) -> anyhow::Result<()> {
     let mut any = false;
     for answer in answers {

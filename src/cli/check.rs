@@ -1,4 +1,4 @@
-//! `firebreak check`: the verdicts of the webhook, on files.
+//! `firebreak check`: computes the webhook's verdicts for files.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -25,25 +25,27 @@ use crate::request::User;
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
 pub struct Check {
-    /// Files, directories, or `-` for standard input: YAML, JSON, Lists, Helm output
+    /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists and Helm
+    /// output
     #[arg(required = true)]
     paths: Vec<String>,
     #[command(flatten)]
     asking: Asking,
 }
 
-/// Arguments that say against what objects are judged, and how that is written.
+/// Arguments shared by `check` and `audit`: the cluster, policies, user and output format.
 #[derive(Debug, Clone, Args)]
 pub(super) struct Asking {
     #[command(flatten)]
     pub(super) inputs: Inputs,
-    /// Policies and exemptions, files or directories, in place of those of the world or of the live
-    /// cluster. Without it those apply, and where there are none, the shipped default
+    /// Files or directories with policies and exemptions to use instead of those in the world or
+    /// live cluster. If omitted, the cluster's policies apply, or the built-in default if it has
+    /// none
     #[arg(long)]
     pub(super) policy: Vec<String>,
     #[command(flatten)]
     submitter: Submitter,
-    /// How the verdicts are written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -52,17 +54,17 @@ pub(super) struct Asking {
         default_value_t
     )]
     format: Wanted,
-    /// The address at which the folder `docs` of firebreak can be read, for links in SARIF and Markdown
+    /// Base URL of firebreak's `docs` directory, for links in SARIF and Markdown output
     #[arg(long, value_name = "URL", value_parser = address)]
     docs: Option<String>,
 }
 
-/// How verdicts are written: as everything that is found, or with more than that.
+/// Output format of verdicts: the common formats, plus `diff`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Wanted {
-    /// As other commands write.
+    /// A format that other commands also support.
     As(Written),
-    /// For people, with the backups that databases get as a diff of each.
+    /// Text, with a diff of the backups added to each database.
     Diff,
 }
 
@@ -88,48 +90,50 @@ impl ValueEnum for Wanted {
         match self {
             Self::As(written) => written.to_possible_value(),
             Self::Diff => {
-                let help = "For people, with the backups that databases get as a diff of each";
+                let help = "Text, with a diff of the backups added to each database";
                 Some(PossibleValue::new("diff").help(help))
             }
         }
     }
 }
 
-/// An address that others can be built on.
+/// Parses a base URL that paths can be appended to.
 fn address(text: &str) -> Result<String, String> {
     let is_one = ["https://", "http://"]
         .iter()
         .any(|it| text.starts_with(it));
     let plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%@+=,".contains(c);
     if !is_one || !text.chars().all(plain) {
-        return Err("expected https://... and no signs that need escaping".to_owned());
+        return Err(
+            "must be an http:// or https:// URL without characters that need escaping".to_owned(),
+        );
     }
     Ok(text.trim_end_matches('/').to_owned())
 }
 
-/// What is to be answered.
+/// The objects to judge and the policies to judge them with.
 pub(super) struct Question {
-    /// The command that asks.
+    /// Name of the calling command.
     pub(super) command: &'static str,
-    /// What is judged by in place of the policies that were read.
+    /// Policies that override those loaded from the cluster.
     pub(super) instead: Instead,
-    /// What was read.
+    /// The loaded inputs.
     pub(super) loaded: Loaded,
-    /// What else is judged, of which none is a database.
+    /// Additional subjects to judge. None of them is a database.
     pub(super) more: Vec<Subject>,
 }
 
-/// A verdict and where its object stands.
+/// A verdict and the location of its object.
 struct Judged {
     source: Source,
     verdict: Verdict,
 }
 
 impl Check {
-    /// Judges everything and writes the verdicts.
+    /// Judges all objects and writes the verdicts.
     ///
     /// # Errors
-    /// When the world or a policy cannot be read, or the output cannot be written.
+    /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let instead = Instead::read(&self.asking.policy)?;
         let (user, policed) = (self.asking.user(), !instead.has_policies());
@@ -143,7 +147,8 @@ impl Check {
     }
 }
 
-/// What the webhook answers. BackupDefaults and SanctionedExperiments are not for the judge there either.
+/// Returns the verdict that the webhook would give. As in the webhook, BackupDefaults and
+/// SanctionedExperiments have their own validation and do not go through `judge`.
 fn answered(subject: &Subject, loaded: &Loaded, policies: &PolicySet) -> Verdict {
     let request = &subject.request;
     let written = crate::webhook::backup::verdict(request, Arc::default);
@@ -152,15 +157,15 @@ fn answered(subject: &Subject, loaded: &Loaded, policies: &PolicySet) -> Verdict
 }
 
 impl Asking {
-    /// Who would submit the objects.
+    /// Returns the user who would submit the objects.
     pub(super) fn user(&self) -> User {
         self.submitter.user()
     }
 
-    /// Judges everything and writes the verdicts.
+    /// Judges all subjects and writes the verdicts.
     ///
     /// # Errors
-    /// When a policy cannot be used, or the output cannot be written.
+    /// Fails if a policy is invalid, or the output cannot be written.
     pub(super) fn answer(
         &self,
         question: Question,
@@ -175,7 +180,8 @@ impl Asking {
         } = question;
         let alone = self.inputs.meant.is_absent()?;
         if alone && !self.policy.is_empty() {
-            // They were named to be judged, whichever are in force.
+            // Policies among the inputs were passed in to be checked, so validate them even though
+            // `--policy` overrides them.
             loaded.permitted.must_be_usable()?;
         }
         let rules = Rules::choose(instead, std::mem::take(&mut loaded.permitted))?;
@@ -222,17 +228,19 @@ fn judge_all(loaded: &mut Loaded, judge: impl Fn(&Subject, &Loaded) -> Verdict) 
     judged
 }
 
-/// That nobody would be hit says little where nobody has said who is there.
+/// Adds a warning if the verdict says that no pods match, which means little when no cluster was
+/// given.
 fn doubted(mut verdict: Verdict) -> Verdict {
     const DOUBT: &str =
-        "no cluster was given, so whom it would hit is not known: name one by --world or --context";
+        "no cluster was given, so the affected pods are unknown: specify --world or --context";
     if verdict.headline.iter().any(|it| it.sentence == NOBODY) {
         verdict.warnings.push(DOUBT.to_owned());
     }
     verdict
 }
 
-/// A bar on a terminal's standard error, drawn only when judging takes long.
+/// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
+/// long.
 fn progress(length: usize) -> ProgressBar {
     let bar = ProgressBar::new(length as u64);
     let style = ProgressStyle::with_template("{pos} of {len} objects judged {wide_bar}");
@@ -255,7 +263,7 @@ fn summary(judged: &[Judged], loaded: &Loaded) -> Summary {
     summary
 }
 
-/// Everything that is written about one call.
+/// All output of one invocation.
 struct Session {
     command: &'static str,
     judged: Vec<Judged>,
@@ -296,7 +304,7 @@ impl Session {
         report::write(out, &report)
     }
 
-    /// The same, for the forms of pipelines.
+    /// Converts the results to `Findings` for the CI output formats.
     fn findings(&self, docs: Option<String>) -> Findings {
         let tree = Tree::here();
         let bare = self.answers.iter().filter_map(Answer::unprotected);
@@ -313,7 +321,7 @@ impl Session {
             }
         });
         let skipped = self.loaded.skipped.iter();
-        let skipped = skipped.map(|it| Entry::skipped(&tree, it, "no Kubernetes object"));
+        let skipped = skipped.map(|it| Entry::skipped(&tree, it, "not a Kubernetes object"));
         let failures = self.loaded.failures.iter();
         let failures = failures.map(|it| Entry::unread(&tree, it));
         let mut entries: Vec<Entry> = judged.chain(skipped).chain(failures).collect();
@@ -367,7 +375,7 @@ impl Judged {
 }
 
 fn counts(summary: &Summary) -> String {
-    let unreadable = format!("denied ({} of them not understood)", summary.unreadable);
+    let unreadable = format!("denied ({} not understood)", summary.unreadable);
     let denied = match summary.unreadable {
         0 => "denied",
         _ => &unreadable,
@@ -381,7 +389,7 @@ fn counts(summary: &Summary) -> String {
         ],
         &[
             (closing::total(&summary.not_judged), "not judged"),
-            (summary.skipped, "no object"),
+            (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],
     )

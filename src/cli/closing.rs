@@ -1,17 +1,17 @@
-//! The last lines of a text: what was not judged, and the counts.
+//! Footer of text output: skipped inputs, objects that were not judged, and totals.
 
 use std::io::{self, Write};
 
 use super::report::{Failure, NotJudged, PolicyOrigin, Source};
 use super::style::Paint;
 
-/// Names every input that was left aside, and why.
+/// Lists every skipped or unreadable input with the reason.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn left_aside(out: &mut dyn Write, skipped: &[Source], failures: &[Failure]) -> io::Result<()> {
     for source in skipped {
-        let text = format!("{source}: no Kubernetes object, left aside");
+        let text = format!("{source}: skipped, not a Kubernetes object");
         writeln!(out, "{}", Paint::warning(&text))?;
     }
     for failure in failures {
@@ -20,24 +20,24 @@ pub fn left_aside(out: &mut dyn Write, skipped: &[Source], failures: &[Failure])
     Ok(())
 }
 
-/// Which policies were judged with.
+/// Formats the names and origin of the policies that were used.
 #[must_use]
 pub fn policies(names: &[String], origin: PolicyOrigin) -> String {
     let origin = match origin {
         PolicyOrigin::Given => "given",
-        PolicyOrigin::World => "found in the world",
-        PolicyOrigin::Shipped => "shipped with firebreak, since none was given",
+        PolicyOrigin::World => "from the cluster",
+        PolicyOrigin::Shipped => "built-in default, because none was given",
     };
     match names {
-        [] => "policies: not known".to_owned(),
+        [] => "policies: unknown".to_owned(),
         _ => format!("policies: {} ({origin})", names.join(", ")),
     }
 }
 
-/// Names the kinds that were not judged, a line for each reason.
+/// Lists the kinds that were not judged, one line per reason.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn not_judged(out: &mut dyn Write, word: &str, others: &NotJudged) -> io::Result<()> {
     for (why, kinds) in others {
         let kinds = kinds.iter().map(|(kind, count)| format!("{kind} {count}"));
@@ -47,14 +47,14 @@ pub fn not_judged(out: &mut dyn Write, word: &str, others: &NotJudged) -> io::Re
     Ok(())
 }
 
-/// How many were not judged.
+/// Returns the number of objects that were not judged.
 #[must_use]
 pub fn total(others: &NotJudged) -> usize {
     others.values().flat_map(|kinds| kinds.values()).sum()
 }
 
-/// Counts in one line: how many objects were read, these of them, and the ones of the rest that are
-/// not zero.
+/// Formats the totals on one line: the number of objects read, every count in `always`, and the
+/// nonzero counts in `if_nonzero`.
 #[must_use]
 pub fn counts(read: usize, always: &[(usize, &str)], sometimes: &[(usize, &str)]) -> String {
     let present = sometimes.iter().filter(|(count, _)| *count > 0);

@@ -1,11 +1,11 @@
-//! `firebreak crds`: the CustomResourceDefinitions, as they are generated from the types.
+//! `firebreak crds`: prints the CRDs that are generated from the Rust types.
 
 use std::io::Write;
 
 use super::Outcome;
 
-/// Every definition of ours. A test makes them and keeps them there: what makes them is not needed in the program, and is
-/// several times as large.
+/// firebreak's CRDs. A test generates these files and keeps them current. They are embedded because
+/// the generator is several times their size and the binary does not otherwise need it.
 const DEFINITIONS: [&str; 7] = [
     include_str!("../../manifests/crds/blastradiuspolicies.yaml"),
     include_str!("../../manifests/crds/exemptions.yaml"),
@@ -16,13 +16,13 @@ const DEFINITIONS: [&str; 7] = [
     include_str!("../../manifests/crds/emergencystops.yaml"),
 ];
 
-/// Writes every definition as one YAML document.
+/// Writes each CRD as a YAML document.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn run(out: &mut dyn Write) -> anyhow::Result<Outcome> {
     for definition in DEFINITIONS {
-        // The first line tells whoever has the file where it comes from.
+        // Drop the first line, a comment that says how the file was generated.
         let (_, written) = definition.split_once('\n').unwrap_or_default();
         writeln!(out, "---\n{}", written.trim_end())?;
     }

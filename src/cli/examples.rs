@@ -1,4 +1,5 @@
-//! The embedded examples: a cluster, the chaos objects of its users, and what each should get.
+//! The embedded examples: a cluster, chaos objects submitted by its users, and the expected
+//! verdicts.
 
 use anyhow::{Context as _, ensure};
 use include_dir::{Dir, include_dir};
@@ -15,16 +16,16 @@ use crate::request::{Request, User};
 
 static EXAMPLES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/examples");
 
-/// The instant at which the example cluster was recorded.
+/// Time at which the example cluster was recorded.
 pub const NOW: &str = "2026-11-21T10:00:00Z";
 
-/// The folder of databases, which are no chaos.
+/// Directory of the example databases.
 const DATABASES: &str = "databases/";
 
-/// The folders of what is no example of chaos: the cluster, databases, and what is run in the playground.
+/// Directories that hold no chaos examples: the cluster, the databases and the playground.
 const APART: [&str; 3] = ["world/", DATABASES, "playground/"];
 
-/// The backup defaults that we ship.
+/// The built-in BackupDefaults.
 const BACKUP_DEFAULTS: [(&str, &str); 2] = [
     (
         "policies/backup-defaults.yaml",
@@ -36,35 +37,35 @@ const BACKUP_DEFAULTS: [(&str, &str); 2] = [
     ),
 ];
 
-/// One example: what is sent, and what should come back.
+/// An example request and its expected response.
 pub struct Example {
-    /// Its file, below `examples/`.
+    /// Path relative to `examples/`.
     pub file: String,
-    /// The AdmissionReview that is sent.
+    /// The AdmissionReview to send.
     pub review: Value,
-    /// What should come back.
+    /// The expected response.
     pub expected: Expectation,
 }
 
-/// The first line of an example: a decision, and reasons that must be among those given.
+/// The first line of an example: the expected decision, and reasons that the response must include.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Expectation {
-    /// The decision.
+    /// `Allow`, `Warn` or `Deny`.
     pub decision: String,
-    /// The reasons.
+    /// Reasons that the response must include.
     pub reasons: Vec<String>,
 }
 
-/// The instant at which the example cluster was recorded.
+/// Returns the time at which the example cluster was recorded.
 #[must_use]
 pub fn now() -> Timestamp {
     NOW.parse().unwrap_or(Timestamp::UNIX_EPOCH)
 }
 
-/// The embedded example cluster.
+/// Returns the manifests of the embedded example cluster.
 ///
 /// # Errors
-/// When an embedded file cannot be read.
+/// Fails if an embedded file cannot be parsed.
 pub fn world() -> anyhow::Result<Vec<Manifest>> {
     let mut all = Vec::new();
     for (file, text) in files() {
@@ -75,7 +76,7 @@ pub fn world() -> anyhow::Result<Vec<Manifest>> {
     Ok(all)
 }
 
-/// Every embedded YAML file, sorted by path.
+/// Returns every embedded YAML file, sorted by path.
 fn files() -> Vec<(String, &'static str)> {
     let mut files = Vec::new();
     let mut folders = vec![&EXAMPLES];
@@ -97,30 +98,30 @@ fn is_yaml(path: &std::path::Path) -> bool {
         .is_some_and(|extension| extension == "yaml")
 }
 
-/// All that was read, if everything was.
+/// Returns the manifests, provided that every document was parsed.
 ///
 /// # Errors
-/// With the first thing that could not be read.
+/// Returns the first parse failure.
 pub fn whole(reading: Reading) -> anyhow::Result<Vec<Manifest>> {
     let reading = reading.whole();
-    let reading = reading.context("an embedded example cannot be read")?;
+    let reading = reading.context("failed to parse an embedded example")?;
     Ok(reading.manifests)
 }
 
-/// The example databases, what each should get, and what is around them.
+/// The example databases, their expected results, and related objects.
 pub struct Databases {
-    /// The databases, in order of file.
+    /// The databases, sorted by file.
     pub subjects: Vec<Subject>,
-    /// What each should get, as its first line says it.
+    /// Expected result for each database, from the first line of its file.
     pub expected: Vec<String>,
-    /// What is around them.
+    /// Related objects, such as Namespaces, Secrets and CRDs.
     pub vicinity: Vicinity,
 }
 
-/// The example databases.
+/// Returns the example databases.
 ///
 /// # Errors
-/// When an embedded file cannot be read, or does not say what it expects.
+/// Fails if an embedded file cannot be parsed or has no `# expect:` line.
 pub fn databases() -> anyhow::Result<Databases> {
     let mut found = Databases {
         subjects: Vec::new(),
@@ -138,7 +139,8 @@ pub fn databases() -> anyhow::Result<Databases> {
                 continue;
             }
             let expected = expected.strip_prefix("# expect: ");
-            let expected = expected.with_context(|| format!("examples/{file}: no expectation"))?;
+            let expected =
+                expected.with_context(|| format!("examples/{file}: missing `# expect:` line"))?;
             found.expected.push(expected.to_owned());
             found.subjects.push(Subject {
                 source: Source {
@@ -152,10 +154,10 @@ pub fn databases() -> anyhow::Result<Databases> {
     Ok(found)
 }
 
-/// The backup defaults that we ship, as they are written.
+/// Returns the built-in BackupDefaults as uncompiled objects.
 ///
 /// # Errors
-/// When they cannot be read.
+/// Fails if they cannot be parsed.
 pub fn written_defaults() -> anyhow::Result<Vec<Object>> {
     let mut all = Vec::new();
     for (file, text) in BACKUP_DEFAULTS {
@@ -164,10 +166,10 @@ pub fn written_defaults() -> anyhow::Result<Vec<Object>> {
     Ok(all.into_iter().map(|it| it.object).collect())
 }
 
-/// The backup defaults that we ship.
+/// Returns the built-in BackupDefaults, compiled.
 ///
 /// # Errors
-/// When they cannot be used.
+/// Fails if they are invalid.
 pub fn backup_defaults() -> anyhow::Result<Defaults> {
     Defaults::compile(&written_defaults()?).map_err(|problems| {
         let first = problems.first().map(ToString::to_string);
@@ -175,10 +177,10 @@ pub fn backup_defaults() -> anyhow::Result<Defaults> {
     })
 }
 
-/// Every example, in order of its file.
+/// Returns all chaos examples, sorted by file.
 ///
 /// # Errors
-/// When an embedded file cannot be read, or does not say what it expects.
+/// Fails if an embedded file cannot be parsed or has no `# expect:` line.
 pub fn examples() -> anyhow::Result<Vec<Example>> {
     let mut examples = Vec::new();
     for (file, text) in files() {
@@ -198,10 +200,10 @@ pub fn examples() -> anyhow::Result<Vec<Example>> {
     Ok(examples)
 }
 
-/// Reads `# expect: Deny ReasonA, ReasonB`, the first line of every example.
+/// Parses `# expect: Deny ReasonA, ReasonB`, the first line of every example.
 ///
 /// # Errors
-/// When the first line is something else.
+/// Fails if the first line has another form.
 pub fn expectation(text: &str) -> anyhow::Result<Expectation> {
     let line = text.lines().next().unwrap_or_default();
     let expected = line
@@ -213,7 +215,7 @@ pub fn expectation(text: &str) -> anyhow::Result<Expectation> {
         .unwrap_or((expected.trim(), ""));
     ensure!(
         matches!(decision, "Allow" | "Warn" | "Deny"),
-        "\"{decision}\" is no decision"
+        "invalid decision \"{decision}\": expected Allow, Warn or Deny"
     );
     let reasons = reasons
         .split(',')
@@ -225,7 +227,7 @@ pub fn expectation(text: &str) -> anyhow::Result<Expectation> {
     })
 }
 
-/// The review that the API server would send for the creation of an object.
+/// Builds the AdmissionReview that the API server would send to create `object`.
 #[must_use]
 pub fn review(object: &Object, uid: &str) -> Value {
     if object.is("admission.k8s.io", "AdmissionReview") {

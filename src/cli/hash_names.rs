@@ -1,4 +1,5 @@
-//! `firebreak hash-names`, and the option of `snapshot`: objects that can be given to others.
+//! `firebreak hash-names` and `snapshot --hash-names`: pseudonymize objects so that they can be
+//! shared.
 
 use std::io::Write;
 
@@ -16,23 +17,24 @@ use crate::webhook::record::salt;
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]
 pub struct HashNames {
-    /// Files, directories, or `-` for standard input, as `check` takes them
+    /// Files or directories to pseudonymize, or `-` for standard input. Accepts the same input as
+    /// `check`
     #[arg(required_unless_present = "text")]
     paths: Vec<String>,
-    /// The salt of the snapshot that they belong to
+    /// Salt of the snapshot that the manifests should match
     #[arg(long, value_name = "TEXT")]
     salt: String,
-    /// A name alone, for an option such as `check --as`
+    /// Pseudonymize a single name, for use in a flag such as `check --as`
     #[arg(long, value_name = "NAME", conflicts_with = "paths")]
     text: Option<String>,
 }
 
 impl HashNames {
-    /// Writes everything that was read with other names, as one stream of documents. All of it can be
-    /// read, or nothing is written.
+    /// Writes all inputs with pseudonymized names as one YAML stream. Writes nothing unless every
+    /// input can be read.
     ///
     /// # Errors
-    /// When something cannot be read or written.
+    /// Fails if an input cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let hashing = salted(&self.salt)?;
         if let Some(text) = &self.text {
@@ -59,24 +61,24 @@ impl HashNames {
     }
 }
 
-/// Whose names a snapshot has.
+/// Arguments that control pseudonymization of a snapshot.
 #[derive(Debug, Clone, Args)]
 pub struct Naming {
-    /// Put other names in the place of all names, so that the snapshot can be given to others; the
-    /// verdicts are the same (docs/live.md)
+    /// Replace all names with pseudonyms so that the snapshot can be shared. Verdicts are unchanged
+    /// (see docs/live.md)
     #[arg(long)]
     pub hash_names: bool,
-    /// What names are hashed with: the same salt gives the same names. Without it a new one is drawn
-    /// and told on standard error
+    /// Salt for hashing names. The same salt gives the same pseudonyms. If omitted, a random salt
+    /// is generated and printed to standard error
     #[arg(long, value_name = "TEXT", requires = "hash_names")]
     salt: Option<String>,
 }
 
 impl Naming {
-    /// What gives other names, where that is asked for.
+    /// Returns the pseudonymizer if `--hash-names` is set.
     ///
     /// # Errors
-    /// When the salt is none.
+    /// Fails if the salt is empty.
     pub fn hashing(&self) -> anyhow::Result<Option<Hashing>> {
         match &self.salt {
             _ if !self.hash_names => Ok(None),
@@ -84,8 +86,8 @@ impl Naming {
             None => {
                 let salt = salt();
                 say(&format!(
-                    "names are hashed with the salt {salt}: keep it, and give it to nobody; \
-                     `hash-names --salt {salt}` gives other files the same names"
+                    "names are hashed with the salt {salt}: save it and keep it secret; use \
+                     `hash-names --salt {salt}` to give other files the same pseudonyms"
                 ));
                 salted(&salt).map(Some)
             }
@@ -95,25 +97,26 @@ impl Naming {
 
 fn salted(salt: &str) -> anyhow::Result<Hashing> {
     if salt.is_empty() {
-        bail!("--salt \"\", expected a text that nobody can guess");
+        bail!("--salt must not be empty: use a string that cannot be guessed");
     }
     Ok(Hashing::new(salt))
 }
 
-/// An object with other names as a document, and what may not mean what it did.
+/// Returns the pseudonymized object as YAML, with warnings about values whose meaning may have
+/// changed.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Fails if the object cannot be serialized.
 pub fn hashed(hashing: &Hashing, object: &Object) -> anyhow::Result<(String, Vec<String>)> {
     let hashed = hashing.object(object)?;
     Ok((document(&hashed.object)?, hashed.doubts))
 }
 
-/// Tells what may not mean what it did.
+/// Prints warnings about values whose meaning may have changed.
 pub fn tell(doubts: &[String]) {
     for doubt in doubts {
         say(&format!(
-            "{doubt}; names are hashed by whole words, so that it may not mean the same"
+            "{doubt}; names are hashed as whole words, so its meaning may have changed"
         ));
     }
 }

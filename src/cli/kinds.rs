@@ -1,5 +1,5 @@
-//! `firebreak kinds`: everything that is read, from the tables that the readers and the databases
-//! are looked up in.
+//! `firebreak kinds`: lists the supported kinds, from the lookup tables of readers and database
+//! families.
 
 use std::io::Write;
 
@@ -14,7 +14,7 @@ use crate::inventory;
 /// Arguments of `kinds`.
 #[derive(Debug, Clone, Args)]
 pub struct Listing {
-    /// How the tables are written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -25,7 +25,7 @@ pub struct Listing {
     format: Format,
 }
 
-/// What `kinds --format json` writes.
+/// Output of `kinds --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct KindsReport {
@@ -39,18 +39,19 @@ struct KindsReport {
 #[derive(Debug, Serialize)]
 struct Chaos {
     group: &'static str,
-    /// `*` for every kind of the group that has no row of its own: it is refused.
+    /// `*` stands for every kind of the group that is not listed separately. Those kinds are
+    /// denied.
     kind: &'static str,
 }
 
-/// The resource of a database operator.
+/// The custom resource of a database operator.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Family {
     group: &'static str,
     kind: &'static str,
     api_versions: &'static [&'static str],
-    /// The newest release of the operator whose words are known, major and minor.
+    /// Newest operator release whose fields and values are recognized, as `major.minor`.
     newest_known: String,
 }
 
@@ -58,7 +59,7 @@ impl Listing {
     /// Writes the tables.
     ///
     /// # Errors
-    /// When the output cannot be written.
+    /// Fails if the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let report = KindsReport {
             version: VERSION,
@@ -89,15 +90,15 @@ impl From<inventory::FamilyKind> for Family {
 }
 
 fn text(out: &mut dyn Write, report: &KindsReport) -> anyhow::Result<()> {
-    writeln!(out, "chaos objects, and what may be chaos")?;
+    writeln!(out, "chaos objects, and objects that may cause chaos")?;
     for Chaos { group, kind } in &report.chaos {
         let group = if group.is_empty() { "(core)" } else { group };
         match *kind {
-            "*" => writeln!(out, "  {:<26}{group}: refused", "every other kind")?,
+            "*" => writeln!(out, "  {:<26}{group}: denied", "every other kind")?,
             kind => writeln!(out, "  {kind:<26}{group}")?,
         }
     }
-    writeln!(out, "\ndatabases of operators")?;
+    writeln!(out, "\ndatabases managed by an operator")?;
     for family in &report.databases {
         writeln!(
             out,

@@ -1,4 +1,5 @@
-//! Objects of our own kinds in a live cluster: asked for within a time, and found by what people call them.
+//! Looks up firebreak's custom resources in a live cluster, with request timeouts and suggestions
+//! for mistyped names.
 
 use std::fmt::{self, Debug};
 use std::time::Duration;
@@ -10,12 +11,11 @@ use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
 
-/// How long one request may take.
 const WAIT: Duration = Duration::from_secs(30);
-/// How many names are told that are near one that is not there.
+/// Maximum number of similar names to suggest for an object that is not found.
 const NEAR: usize = 5;
 
-/// What the API server refuses, in its own words.
+/// An error status from the API server, with its original message.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
 struct Refused {
@@ -23,13 +23,13 @@ struct Refused {
     message: String,
 }
 
-/// Waits for an answer, not for ever.
+/// Awaits an API request for at most `REQUEST_TIMEOUT`.
 ///
 /// # Errors
-/// When there is none in time, or it is a refusal.
+/// Fails if the request times out or returns an error.
 pub async fn ask<T>(request: impl Future<Output = kube::Result<T>>) -> anyhow::Result<T> {
     let answer = tokio::time::timeout(WAIT, request).await;
-    match answer.with_context(|| format!("no answer within {WAIT:?}"))? {
+    match answer.with_context(|| format!("request timed out after {WAIT:?}"))? {
         Err(kube::Error::Api(status)) => {
             let (code, message) = (status.code, status.message.clone());
             Err(Refused { code, message }.into())
@@ -38,44 +38,46 @@ pub async fn ask<T>(request: impl Future<Output = kube::Result<T>>) -> anyhow::R
     }
 }
 
-/// Whether an error is a refusal with one of these codes.
+/// Whether `error` is an API error with one of the given status codes.
 #[must_use]
 pub fn has_status(error: &anyhow::Error, codes: &[u16]) -> bool {
     let refused = error.downcast_ref::<Refused>();
     refused.is_some_and(|it| codes.contains(&it.code))
 }
 
-/// Whether nobody has answered, so that what was asked for may have been done all the same.
+/// Whether the request got no definite response, so that it may have taken effect despite the
+/// error.
 #[must_use]
 pub fn is_unanswered(error: &anyhow::Error) -> bool {
     let refused = error.downcast_ref::<Refused>();
-    // By this code the API server no longer waits for what it has begun.
+    // 504 means that the API server stopped waiting for an operation that it had already started.
     refused.is_none_or(|it| it.code == 504)
 }
 
-/// An error of what every cluster with firebreak answers: where its kinds are not served, with what that means.
+/// Adds a "not installed" explanation to a 404. Use it for requests that never return 404 on a
+/// cluster with firebreak's CRDs.
 #[must_use]
 pub fn uninstalled(error: anyhow::Error) -> anyhow::Error {
     if has_status(&error, &[404]) {
-        error.context("firebreak is not installed in this cluster, expected its kinds; --context names another")
+        error.context("firebreak is not installed in this cluster (its CRDs were not found); use --context to select another cluster")
     } else {
         error
     }
 }
 
-/// How long ago something was, in whole seconds.
+/// Returns the time from `since` to `now`, in whole seconds.
 #[must_use]
 pub fn elapsed(since: Timestamp, now: Timestamp) -> Duration {
     let elapsed = Duration::try_from(now.duration_since(since)).unwrap_or_default();
     Duration::from_secs(elapsed.as_secs())
 }
 
-/// What people call an object: `NAME`, or `NAMESPACE/NAME`.
+/// Namespace and name of an object, written on the command line as `NAME` or `NAMESPACE/NAME`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Called {
-    /// Its namespace.
+    /// Namespace of the object.
     pub namespace: String,
-    /// Its name.
+    /// Name of the object.
     pub name: String,
 }
 
@@ -86,11 +88,11 @@ impl fmt::Display for Called {
 }
 
 impl Called {
-    /// Reads what somebody wrote, beside the namespace that was given, if one was. Where neither tells one it is
-    /// that of the kubeconfig.
+    /// Parses `NAME` or `NAMESPACE/NAME`. If neither the argument nor `--namespace` specifies a
+    /// namespace, uses the one from the kubeconfig.
     ///
     /// # Errors
-    /// When it is no name, or there are two namespaces.
+    /// Fails if the name is malformed, or its namespace conflicts with `--namespace`.
     pub fn read(text: &str, given: Option<&str>, client: &Client) -> anyhow::Result<Self> {
         Self::of(text, given, client.default_namespace())
     }
@@ -101,12 +103,12 @@ impl Called {
             None => (None, text),
         };
         if name.is_empty() || name.contains('/') || own == Some("") {
-            bail!("{text:?}, expected NAME or NAMESPACE/NAME");
+            bail!("invalid name {text:?}: expected NAME or NAMESPACE/NAME");
         }
         if let (Some(own), Some(given)) = (own, given)
             && own != given
         {
-            bail!("{text:?} beside --namespace {given:?}, expected one namespace");
+            bail!("the namespace of {text:?} does not match --namespace {given:?}");
         }
         Ok(Self {
             namespace: own.or(given).unwrap_or(usual).to_owned(),
@@ -114,7 +116,7 @@ impl Called {
         })
     }
 
-    /// What an object is called.
+    /// Returns the namespace and name of `object`.
     #[must_use]
     pub fn from_object<K: Resource>(object: &K) -> Self {
         Self {
@@ -123,7 +125,7 @@ impl Called {
         }
     }
 
-    /// That there is no such object, with those of the known ones that are called nearly so.
+    /// Builds a "not found" error that suggests similar names from `existing`.
     #[must_use]
     pub fn missing(&self, kind: &str, known: impl IntoIterator<Item = Self>) -> anyhow::Error {
         let near = known.into_iter().filter_map(|it| {
@@ -135,13 +137,17 @@ impl Called {
         let near = near.iter().take(NEAR).map(|(_, _, it)| it.to_string());
         let near: Vec<String> = near.collect();
         match near.as_slice() {
-            [] => anyhow!("there is no {kind} {self}"),
-            near => anyhow!("there is no {kind} {self}; near it: {}", near.join(", ")),
+            [] => anyhow!("{kind} {self} not found"),
+            near => anyhow!(
+                "{kind} {self} not found; similar names: {}",
+                near.join(", ")
+            ),
         }
     }
 }
 
-/// How far two names are from each other, where they are near: a few letters, or one is a part of the other.
+/// Returns the edit distance between two names if they are similar: a few letters apart, or one
+/// contains the other.
 fn distance(wanted: &str, other: &str) -> Option<usize> {
     let letters = wanted.chars().count();
     let part = letters > 2 && (other.contains(wanted) || wanted.contains(other));
@@ -149,11 +155,11 @@ fn distance(wanted: &str, other: &str) -> Option<usize> {
     (part || distance <= letters.div_ceil(3)).then_some(distance)
 }
 
-/// Everything of a kind that may be seen: in all namespaces, else in this one. Nothing where that may not be seen
-/// either: it is only to help.
+/// Lists a kind in all namespaces, falling back to `namespace`. Returns an empty list if both fail,
+/// because the result is only used for suggestions.
 ///
 /// # Errors
-/// When the cluster does not have the kind: then nobody can say that something of it is not there.
+/// Fails if the cluster does not serve the kind, since "not found" would then be misleading.
 pub async fn all<K>(client: &Client, namespace: &str) -> anyhow::Result<Vec<K>>
 where
     K: Resource<DynamicType = (), Scope = NamespaceResourceScope>,
@@ -206,11 +212,11 @@ mod tests {
         };
         assert_eq!(
             told("pxc-pod-delte"),
-            "there is no SanctionedExperiment team/pxc-pod-delte; near it: db/pxc-pod-delete, team/pxc-pod-delete-2"
+            "SanctionedExperiment team/pxc-pod-delte not found; similar names: db/pxc-pod-delete, team/pxc-pod-delete-2"
         );
         assert_eq!(
             told("failover"),
-            "there is no SanctionedExperiment team/failover"
+            "SanctionedExperiment team/failover not found"
         );
     }
 }

@@ -1,4 +1,5 @@
-//! `firebreak manifests`: what the API server is told of us, generated from the tables.
+//! `firebreak manifests`: prints the webhook configurations and RBAC objects, generated from
+//! firebreak's tables.
 
 use std::io::Write;
 
@@ -17,23 +18,23 @@ pub struct Manifests {
     part: Part,
 }
 
-/// A generated file of the installation.
+/// A generated installation manifest.
 #[derive(Debug, Clone, Copy, Subcommand)]
 pub enum Part {
-    /// Print the configuration of the webhooks
+    /// Print the main validating webhook configuration
     Webhooks(Age),
-    /// Print the configuration of the webhooks that guard the deletion of pods
+    /// Print the configuration of the webhooks that validate pod deletions
     Deletions(Age),
-    /// Print the configuration of the webhook that gives databases backups
+    /// Print the configuration of the mutating webhook that adds backups to databases
     Backups(Age),
-    /// Print the roles and their bindings
+    /// Print the RBAC roles and bindings
     Rbac,
 }
 
-/// For which API servers.
+/// Arguments for compatibility with older API servers.
 #[derive(Debug, Clone, Copy, Args)]
 pub struct Age {
-    /// Leave out match conditions, which API servers before 1.30 may not know
+    /// Omit `matchConditions`, which API servers before 1.30 may not support
     #[arg(long)]
     pub without_conditions: bool,
 }
@@ -42,17 +43,17 @@ impl Manifests {
     /// Writes the objects as YAML documents.
     ///
     /// # Errors
-    /// When the output cannot be written.
+    /// Fails if the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         out.write_all(text(self.part)?.as_bytes())?;
         Ok(Outcome::Fine)
     }
 }
 
-/// The YAML documents of a part.
+/// Renders `part` as YAML documents.
 ///
 /// # Errors
-/// When an object cannot be written.
+/// Fails if an object cannot be serialized.
 pub fn text(part: Part) -> anyhow::Result<String> {
     let mut text = String::new();
     for object in objects(part) {

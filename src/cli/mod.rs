@@ -1,24 +1,25 @@
-//! The command line: the verdicts of the webhook on files, and on a live cluster, which only `run`, `stop` and `approve` write to.
+//! The command line. Commands compute the webhook's verdicts for files or for a live cluster. Apart
+//! from `serve`, only `run`, `stop` and `approve` write to a cluster.
 
 #![allow(
     clippy::disallowed_methods,
-    reason = "the shell is where files and the clock belong"
+    reason = "the CLI is the I/O layer, so it may use files and the clock"
 )]
 
-// ── what commands are given ──────────────────────────────────────────────────────────────────
+// ── input ────────────────────────────────────────────────────────────────────────────────────
 pub mod program;
 pub mod inputs;
 pub mod examples;
 pub mod lookup;
 pub mod windows;
-// ── how they write what they found ───────────────────────────────────────────────────────────
+// ── output ───────────────────────────────────────────────────────────────────────────────────
 pub mod report;
 pub mod formats;
 pub mod backups;
 pub mod closing;
 pub mod shown;
 pub mod style;
-// ── the commands ─────────────────────────────────────────────────────────────────────────────
+// ── subcommands ──────────────────────────────────────────────────────────────────────────────
 pub mod check;
 pub mod audit;
 pub mod plan;
@@ -38,6 +39,7 @@ pub mod rules;
 pub mod crds;
 pub mod manifests;
 
+use std::fmt::Write as _;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
@@ -61,7 +63,7 @@ use snapshot::Snapshot;
 use status::Telling;
 use test::Testing;
 
-/// Computes the worst case of chaos experiments and denies what breaches policy.
+/// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]
 #[command(version, about)]
 struct Arguments {
@@ -71,77 +73,136 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Judge chaos objects against policies; exit 1 when one is denied
+    /// Check chaos objects against policies
+    ///
+    /// Exits with 1 if any object is denied.
     Check(Check),
-    /// Judge what is in a cluster already; exit 1 when something would be denied now
+    /// Check existing objects in a cluster against policies
+    ///
+    /// Exits with 1 if any object would be denied now.
     Audit(Auditing),
-    /// Show what chaos objects would hit in the worst case
+    /// Show the worst-case blast radius of chaos objects
     Plan(Planning),
-    /// Hold two versions of policies against the same chaos objects, and show which are newly denied or allowed
+    /// Compare the verdicts of two versions of policies
+    ///
+    /// Checks the same chaos objects against both versions, and shows which are newly denied or
+    /// newly allowed.
     Review(Reviewing),
-    /// Run tests of policies; exit 1 when one fails
+    /// Run policy tests
+    ///
+    /// Exits with 1 if any test fails.
     Test(Testing),
-    /// Start the webhook on loopback with the example cluster, and send it every example
+    /// Run the bundled examples against a local webhook
+    ///
+    /// Starts the webhook on loopback with the example cluster, and sends it every example.
     Demo(Demo),
-    /// Answer the API server: the webhook on a cluster
+    /// Run the admission webhooks and controllers
     Serve(Serve),
-    /// Print every kind that is read: chaos objects, and databases
+    /// List the supported kinds of chaos objects and databases
     Kinds(Listing),
-    /// Try expressions of rules by hand
+    /// Evaluate CEL rule expressions
     Rules(RulesCommand),
-    /// Look ahead in schedules
+    /// Preview experiment schedules
     Schedule(Schedules),
-    /// Check lists of disaster-recovery scenarios, and import them
+    /// Validate and import disaster recovery scenarios
     Dr(Disasters),
     /// Run a sanctioned experiment now
     Run(Running),
-    /// End a run of a sanctioned experiment, or everything that runs
+    /// Stop one experiment run, or all runs
     Stop(Stopping),
-    /// Approve a run that waits for approval
+    /// Approve a run that is waiting for approval
     Approve(Approving),
-    /// Show the runs of sanctioned experiments, and what is stopped
+    /// Show experiment runs and emergency stops
     Status(Telling),
-    /// Record what a decision needs of a live cluster, for `--world`
+    /// Save the state of a live cluster for use with `--world`
     Snapshot(Snapshot),
-    /// Judge reviews again that `serve --record` wrote down; exit 1 where one gets another verdict
+    /// Replay admission reviews recorded by `serve --record`
+    ///
+    /// Exits with 1 if any verdict differs from the recorded one.
     Replay(Replaying),
-    /// Hash the names in manifests as `snapshot --hash-names` does, so that they fit its snapshot
+    /// Pseudonymize manifests to match `snapshot --hash-names`
     HashNames(HashNames),
     /// Print the CustomResourceDefinitions
     Crds,
-    /// Print the generated manifests of the installation
+    /// Print the generated installation manifests
     Manifests(Manifests),
-    /// Print the script by which a shell completes commands
+    /// Print a shell completion script
     Completions(Completions),
-    /// Write the manual pages into a folder
+    /// Write the man pages to a directory
     Man(Manual),
 }
 
-/// How results are written.
+/// Headings of the top-level help, each with its subcommands in display order.
+const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
+    (
+        "Check chaos objects",
+        &["check", "plan", "audit", "kinds", "demo"],
+    ),
+    ("Develop policies", &["test", "review", "rules"]),
+    (
+        "Run and stop experiments",
+        &["run", "approve", "status", "stop", "schedule", "dr"],
+    ),
+    ("Record and replay", &["snapshot", "hash-names", "replay"]),
+    (
+        "Install and operate",
+        &["serve", "crds", "manifests", "completions", "man"],
+    ),
+];
+
+/// Makes the help of `command` list its subcommands under the headings of `COMMAND_GROUPS`.
+///
+/// clap supports only one heading for subcommands, so the listing goes into the help template.
+/// The subcommands are not hidden, so completions and man pages still include them.
+fn with_grouped_help(command: clap::Command) -> clap::Command {
+    let styles = command.get_styles();
+    let (header, literal) = (styles.get_header(), styles.get_literal());
+    let lengths = command.get_subcommands().map(|it| it.get_name().len());
+    let width = lengths.max().unwrap_or_default();
+
+    let mut template = String::from("{about-with-newline}\n{usage-heading} {usage}\n");
+    for (heading, names) in COMMAND_GROUPS {
+        let _ = writeln!(template, "\n{header}{heading}:{header:#}");
+        for name in names {
+            let about = command
+                .find_subcommand(name)
+                .and_then(clap::Command::get_about);
+            let about = about.map(ToString::to_string).unwrap_or_default();
+            let _ = writeln!(template, "  {literal}{name:<width$}{literal:#}  {about}");
+        }
+    }
+    let _ = writeln!(template, "\n{header}Options:{header:#}\n{{options}}");
+    template.push_str(
+        "\nUse `help <COMMAND>` or `<COMMAND> --help` for more information about a command.",
+    );
+    command.help_template(template)
+}
+
+/// Output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum Format {
-    /// For people.
+    /// Human-readable text.
     #[default]
     Text,
-    /// For machines; the shape is versioned.
+    /// JSON with a versioned schema.
     Json,
 }
 
-/// How a command ended.
+/// Result of a command. Determines the exit code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     /// Nothing was denied.
     Fine,
-    /// Something was denied, or not as expected.
+    /// An object was denied, or a result did not match its expectation.
     Denied,
-    /// Something could not be read.
+    /// An input could not be read.
     Failed,
-    /// A run was waited for, which has exit codes of its own.
+    /// Exit code of `run --wait`, which has its own set of codes.
     Ended(u8),
 }
 
 impl Outcome {
-    /// The outcome of this many denials and unreadable inputs.
+    /// Returns the outcome for the given numbers of denials and unreadable inputs.
     #[must_use]
     pub fn of(denied: usize, failed: usize) -> Self {
         match (denied, failed) {
@@ -152,8 +213,10 @@ impl Outcome {
     }
 }
 
-/// Runs the command of this process's arguments. The exit code is 0 when nothing was denied, 1 when
-/// something was, 2 for wrong usage and unreadable input.
+/// Parses the process arguments and runs the command.
+///
+/// The exit code is 0 if nothing was denied, 1 if something was, and 2 for a usage error or
+/// unreadable input.
 #[must_use]
 pub fn run() -> ExitCode {
     let arguments = program::arguments();
@@ -195,11 +258,45 @@ pub fn run() -> ExitCode {
     }
 }
 
-/// Whether the reader of our output went away. That needs no message, but it is no success either:
-/// a denial may not have been written.
+/// Whether the reader closed our output. This needs no error message, but it is not a success
+/// either, because a denial may not have been written.
 fn is_broken_pipe(error: &anyhow::Error) -> bool {
     let broken = |error: &std::io::Error| error.kind() == std::io::ErrorKind::BrokenPipe;
     error
         .chain()
         .any(|cause| cause.downcast_ref::<std::io::Error>().is_some_and(broken))
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory as _;
+
+    use super::*;
+
+    #[test]
+    fn every_subcommand_is_in_exactly_one_group() {
+        let command = Arguments::command();
+        let mut defined: Vec<&str> = command
+            .get_subcommands()
+            .map(clap::Command::get_name)
+            .collect();
+        let mut grouped = COMMAND_GROUPS.map(|(_, names)| names).concat();
+        defined.sort_unstable();
+        grouped.sort_unstable();
+        assert_eq!(grouped, defined);
+    }
+
+    /// clap does not wrap the template, so each row has to fit a standard terminal.
+    #[test]
+    fn help_describes_each_subcommand_within_80_columns() {
+        let command = Arguments::command();
+        let help = with_grouped_help(command.clone()).render_help().to_string();
+        for subcommand in command.get_subcommands() {
+            let prefix = format!("  {} ", subcommand.get_name());
+            let row = help.lines().find(|it| it.starts_with(&prefix)).unwrap();
+            let about = subcommand.get_about().unwrap().to_string();
+            assert!(row.ends_with(&about), "{row}");
+            assert!(row.chars().count() <= 80, "{row}");
+        }
+    }
 }

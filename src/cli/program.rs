@@ -1,5 +1,5 @@
-//! What the program is called, and what else is made of the definition of its arguments: completions for
-//! shells, and manual pages.
+//! Argument parsing, including invocation as a kubectl plugin, and the commands generated from the
+//! argument definitions: shell completions and man pages.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -10,16 +10,16 @@ use anyhow::Context as _;
 use clap::{Args, CommandFactory, FromArgMatches};
 use clap_complete::Shell;
 
-use super::{Arguments, Outcome};
+use super::{Arguments, Outcome, with_grouped_help};
 
-/// The name of the file by which kubectl finds a plugin, and what its users type.
+/// File name under which kubectl finds the plugin, and the command that users type.
 const PLUGIN: (&str, &str) = ("kubectl-firebreak", "kubectl firebreak");
 
-/// The arguments of this process. Wrong ones end it with their message, as help does.
+/// Parses the process arguments. Exits the process after printing help or a usage error.
 pub(super) fn arguments() -> Arguments {
     let called = std::env::args_os().next();
     let called = called.as_deref().map(Path::new);
-    let mut command = Arguments::command();
+    let mut command = with_grouped_help(Arguments::command());
     if called.and_then(Path::file_stem) == Some(OsStr::new(PLUGIN.0)) {
         command = command.bin_name(PLUGIN.1);
     }
@@ -30,17 +30,17 @@ pub(super) fn arguments() -> Arguments {
 /// Arguments of `completions`.
 #[derive(Debug, Clone, Args)]
 pub struct Completions {
-    /// The shell
+    /// Shell to generate completions for
     shell: Shell,
 }
 
 impl Completions {
-    /// Prints the script.
+    /// Prints the completion script.
     ///
     /// # Errors
-    /// When it cannot be written.
+    /// Fails if the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        // What generates it takes a reader that goes away for a fault of the program.
+        // Generate into a buffer, because clap_complete panics on a broken pipe.
         let mut script = Vec::new();
         let mut command = Arguments::command();
         clap_complete::generate(self.shell, &mut command, "firebreak", &mut script);
@@ -52,16 +52,16 @@ impl Completions {
 /// Arguments of `man`.
 #[derive(Debug, Clone, Args)]
 pub struct Manual {
-    /// The folder, such as `~/.local/share/man/man1`; it is made where it is not there
+    /// Output directory, such as `~/.local/share/man/man1`. Created if it does not exist
     #[arg(value_name = "DIR")]
     folder: PathBuf,
 }
 
 impl Manual {
-    /// Writes a page for the program and one for each command.
+    /// Writes a man page for the binary and one for each subcommand.
     ///
     /// # Errors
-    /// When one cannot be written.
+    /// Fails if a page cannot be written.
     pub fn run(&self) -> anyhow::Result<Outcome> {
         let place = || self.folder.display().to_string();
         fs::create_dir_all(&self.folder).with_context(place)?;
@@ -74,7 +74,7 @@ impl Manual {
 mod tests {
     use super::*;
 
-    /// `-o json` is what users of kubectl type.
+    /// kubectl users expect `-o json` to work.
     #[test]
     fn every_command_that_writes_in_formats_takes_them_as_kubectl_does() {
         let (mut left, mut found) = (vec![Arguments::command()], 0);

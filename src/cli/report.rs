@@ -1,5 +1,5 @@
-//! Verdicts as the command line writes them for machines. The shapes here are a promise: a change
-//! that a reader could trip over raises [`VERSION`].
+//! Machine-readable reports. These schemas are a stable API: any change that could break a consumer
+//! must bump [`VERSION`].
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -13,70 +13,70 @@ use crate::judge::{Decision, Verdict};
 use crate::object::{ObjectRef, on_one_line};
 use crate::policy::{Enforcement, Reason, Violation};
 
-/// Version of the JSON shapes.
+/// Version of the JSON schemas.
 pub const VERSION: &str = "firebreak.dev/report/v1";
 
-/// What `check --format json` writes.
+/// Output of `check --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CheckReport {
-    /// Version of this shape.
+    /// Schema version.
     pub version: &'static str,
-    /// The policies judged with.
+    /// Names of the policies that were used.
     pub policies: Vec<String>,
-    /// Where these policies are from.
+    /// Origin of the policies.
     pub policies_from: PolicyOrigin,
-    /// One result a chaos object, in order of file and line.
+    /// One result per chaos object, sorted by file and line.
     pub results: Vec<CheckResult>,
-    /// Databases without backups, which deny nothing.
+    /// Databases without backups. These do not cause a denial.
     pub unprotected: Vec<Unprotected>,
-    /// Documents in directories that are no Kubernetes objects, and were not judged.
+    /// Documents found in directories that are not Kubernetes objects and were not judged.
     pub skipped: Vec<Source>,
     /// Inputs that could not be read.
     pub failures: Vec<Failure>,
-    /// Counts.
+    /// Totals.
     pub summary: Summary,
 }
 
-/// Who chose the policies.
+/// Origin of the policies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum PolicyOrigin {
-    /// They were named by `--policy`.
+    /// Passed with `--policy`.
     Given,
-    /// They are in force in the world.
+    /// In force in the world or live cluster.
     World,
-    /// There were none, so the shipped default applies.
+    /// The built-in default, used because there were no others.
     Shipped,
 }
 
 /// The verdict on one object.
 #[derive(Debug, Serialize)]
 pub struct CheckResult {
-    /// Where it stands.
+    /// Location of the manifest.
     pub source: Source,
-    /// What it is.
+    /// Identity of the object.
     pub object: Named,
     /// `Allow`, `Warn` or `Deny`.
     pub decision: &'static str,
-    /// What could happen, a line each.
+    /// Worst-case effects, one line each.
     pub worst: Vec<String>,
-    /// Everything that is not kept.
+    /// All violations.
     pub violations: Vec<Broken>,
-    /// What the author should know.
+    /// Warnings for the author.
     pub warnings: Vec<String>,
-    /// Changes that together would be allowed; empty where none is known.
+    /// Changes that together would make the object allowed. Empty if none are known.
     pub suggestion: Vec<Change>,
-    /// Whether pods were assumed from manifests.
+    /// Whether pods were inferred from manifests.
     pub assumed: bool,
 }
 
-/// A place in a file.
+/// A location in a file.
 #[derive(Debug, Clone, Serialize)]
 pub struct Source {
-    /// The file as given, `-` for standard input.
+    /// Path as given, or `-` for standard input.
     pub file: String,
-    /// The first line of the object, from 1.
+    /// First line of the object, 1-based.
     pub line: usize,
 }
 
@@ -87,14 +87,14 @@ impl std::fmt::Display for Source {
 }
 
 impl Source {
-    /// A file as a whole, or what has a name instead.
+    /// Creates a source without a line: a whole file, or a name that stands in for one.
     #[must_use]
     pub fn whole(file: impl Into<String>) -> Self {
         let (file, line) = (file.into(), 0);
         Self { file, line }
     }
 
-    /// What stands in front of whatever is said of it; nothing where it stands in no file.
+    /// Returns the `file:line: ` prefix for messages, or an empty string if there is no line.
     #[must_use]
     pub fn place(&self) -> String {
         match self.line {
@@ -104,7 +104,7 @@ impl Source {
     }
 }
 
-/// How an object is named.
+/// Identity of an object in a report.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Named {
@@ -127,56 +127,56 @@ impl std::fmt::Display for Named {
     }
 }
 
-/// One limit that is not kept.
+/// A violated limit.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Broken {
-    /// The word for machines; a rule's own where it has one.
+    /// Machine-readable reason. A rule may define its own.
     pub reason: String,
-    /// The policy.
+    /// Name of the policy.
     pub policy: String,
-    /// The limit in it.
+    /// The violated limit of the policy.
     pub limit: String,
-    /// What was measured.
+    /// The measured value.
     pub measured: String,
-    /// What is permitted.
+    /// The permitted value.
     pub permitted: String,
     /// The field to change.
     pub field: String,
-    /// A sentence.
+    /// Human-readable description.
     pub message: String,
-    /// What would be accepted.
+    /// Description of what would be accepted.
     pub remedy: String,
     /// `Deny`, `Warn` or `Audit`.
     pub enforcement: &'static str,
-    /// The exemption that lifts it, if one does.
+    /// The Exemption that waives the violation, if any.
     pub exempted_by: Option<String>,
 }
 
-/// One field and the value it should have.
+/// A suggested value for one field.
 #[derive(Debug, Serialize)]
 pub struct Change {
-    /// The field's path.
+    /// Path of the field.
     pub field: String,
-    /// The value.
+    /// Suggested value.
     pub value: Value,
 }
 
 /// An input that could not be read.
 #[derive(Debug, Clone, Serialize)]
 pub struct Failure {
-    /// The file as given.
+    /// Path as given.
     pub file: String,
-    /// Line, from 1; 0 where it is not known.
+    /// Line, 1-based. 0 if unknown.
     pub line: usize,
-    /// Column, from 1; 0 where it is not known.
+    /// Column, 1-based. 0 if unknown.
     pub column: usize,
-    /// What is wrong and what was expected.
+    /// Description of the error and of what was expected.
     pub message: String,
 }
 
 impl Failure {
-    /// What is wrong there, wherever in the line.
+    /// Creates a failure at a location, without a column.
     #[must_use]
     pub fn at(Source { file, line }: Source, message: impl Into<String>) -> Self {
         Self {
@@ -199,26 +199,26 @@ impl std::fmt::Display for Failure {
     }
 }
 
-/// How many objects of which kind were not judged, by the reason why not.
+/// Counts of objects that were not judged, by reason and then by kind.
 pub type NotJudged = BTreeMap<&'static str, BTreeMap<String, usize>>;
 
-/// Counts over all inputs.
+/// Totals over all inputs.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
-    /// Objects read: all that were judged and all that were not.
+    /// Objects read, whether or not they were judged.
     pub read: usize,
-    /// Chaos objects allowed without a warning by policy.
+    /// Chaos objects allowed without a policy warning.
     pub allowed: usize,
-    /// Chaos objects allowed with one.
+    /// Chaos objects allowed with a policy warning.
     pub warned: usize,
     /// Chaos objects denied.
     pub denied: usize,
-    /// Those of them that cannot be understood, or only in part.
+    /// Denied objects that could not be understood, in whole or in part.
     pub unreadable: usize,
     /// Inputs that could not be read.
     pub failed: usize,
-    /// Documents in directories that are no Kubernetes objects.
+    /// Documents found in directories that are not Kubernetes objects.
     pub skipped: usize,
     /// Objects that were not judged, by reason and kind.
     pub not_judged: NotJudged,
@@ -261,7 +261,7 @@ fn enforcement(enforcement: Enforcement) -> &'static str {
 }
 
 impl Summary {
-    /// Counts a verdict.
+    /// Adds a verdict to the totals.
     pub fn count(&mut self, verdict: &Verdict) {
         self.read += 1;
         if let Some(why) = verdict.passed {
@@ -277,13 +277,13 @@ impl Summary {
     }
 }
 
-/// Counts an object that is not judged.
+/// Counts an object that was not judged.
 pub fn pass(not_judged: &mut NotJudged, why: &'static str, kind: &str) {
     let kinds = not_judged.entry(why).or_default();
     *kinds.entry(kind.to_owned()).or_default() += 1;
 }
 
-/// The result for one object.
+/// Builds the report entry for one object.
 #[must_use]
 pub fn result(source: Source, verdict: &Verdict, assumed: bool) -> CheckResult {
     let changes = verdict
@@ -310,7 +310,7 @@ pub fn result(source: Source, verdict: &Verdict, assumed: bool) -> CheckResult {
 /// Writes a report as JSON.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub fn write(out: &mut dyn Write, report: &impl Serialize) -> anyhow::Result<()> {
     let json = harmless_json(&serde_json::to_string_pretty(report)?);
     out.write_all(json.as_bytes())?;

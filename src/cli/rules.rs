@@ -1,4 +1,4 @@
-//! `firebreak rules`: expressions of rules, tried by hand.
+//! `firebreak rules`: evaluates CEL rule expressions from the command line.
 
 use std::io::Write;
 
@@ -25,44 +25,44 @@ pub struct RulesCommand {
 
 #[derive(Debug, Clone, Subcommand)]
 enum RulesTask {
-    /// Print what an expression gives for an object, as JSON
+    /// Evaluate an expression for an object and print the result as JSON
     Eval(Eval),
 }
 
 /// Arguments of `rules eval`.
 #[derive(Debug, Clone, Args)]
 struct Eval {
-    /// The expression, as it stands in a policy
+    /// CEL expression, as written in a policy
     expression: String,
-    /// The object, or an AdmissionReview of it: a file, or `-` for standard input
+    /// File with the object or an AdmissionReview for it, or `-` for standard input
     #[arg(long, value_name = "FILE")]
     object: String,
-    /// The object before, for an update
+    /// File with the old object, to evaluate an update
     #[arg(long, value_name = "FILE")]
     old: Option<String>,
-    /// The cluster: files or directories of `kubectl get -o yaml`. Without it `blast` and
-    /// `namespaceObject` are not known, and an expression that reads them errs
+    /// Files or directories with the cluster state, from `kubectl get -o yaml`. If omitted, `blast`
+    /// and `namespaceObject` are unknown, and an expression that reads them fails
     #[arg(long)]
     world: Vec<String>,
-    /// Who would submit the object
+    /// User to evaluate the request as
     #[arg(long = "as", alias = "user", value_name = "USER", default_value = "")]
     user: String,
-    /// Groups of that user
+    /// Group of the user. Can be repeated
     #[arg(long = "as-group", alias = "group", value_name = "GROUP")]
     groups: Vec<String>,
-    /// Namespace of objects that name none
+    /// Namespace for objects that do not specify one
     #[arg(long, short, default_value = "default")]
     namespace: String,
-    /// The instant of the judgement, RFC 3339; now by default
+    /// Time to evaluate at, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
 }
 
 impl RulesCommand {
-    /// Runs the task.
+    /// Runs the subcommand.
     ///
     /// # Errors
-    /// When an input cannot be read, or the expression has no value.
+    /// Fails if an input cannot be read, or the expression cannot be evaluated.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
             RulesTask::Eval(eval) => eval.run(out),
@@ -77,7 +77,7 @@ impl Eval {
             ..Reader::default()
         };
         let inventory = match self.world.as_slice() {
-            [] => Inventory::unlisted("no world is given; `--world` names one"),
+            [] => Inventory::unlisted("no cluster state was given; specify --world"),
             paths => world(&reader, paths)?,
         };
         let request = self.request(&reader)?;
@@ -113,7 +113,7 @@ impl Eval {
     }
 }
 
-/// The one object of a file.
+/// Reads a file that must contain exactly one object.
 fn one(reader: &Reader<'_>, path: &str) -> anyhow::Result<Object> {
     let paths = [path.to_owned()];
     let reading = reader.read(&paths, &mut std::io::stdin().lock());
@@ -122,17 +122,17 @@ fn one(reader: &Reader<'_>, path: &str) -> anyhow::Result<Object> {
     let mut manifests = reading.manifests.into_iter();
     let first = manifests.next().filter(|_| count == 1);
     let object = first.map(|manifest| manifest.object);
-    object.with_context(|| format!("{path}: {count} objects, expected one"))
+    object.with_context(|| format!("{path}: expected one object, found {count}"))
 }
 
-/// What the request would do, or why that is not known.
+/// Returns the experiment that the request would start, or the reason that it is unknown.
 fn experiment(request: &Request, inventory: &Inventory) -> Known<fault::Experiment> {
     let object = request.object.as_ref().or(request.old_object.as_ref());
-    let object = object.ok_or_else(|| "there is no object".to_owned())?;
+    let object = object.ok_or_else(|| "the request has no object".to_owned())?;
     let reading = match &request.object {
         Some(object) => fault::read(object, inventory.surroundings()),
         None => fault::read_removal(object, request.grace),
     };
     let experiment = reading.map_err(|problem| problem.to_string())?;
-    experiment.ok_or_else(|| format!("{} is no chaos object", object.reference()))
+    experiment.ok_or_else(|| format!("{} is not a chaos object", object.reference()))
 }

@@ -1,5 +1,5 @@
-//! `firebreak schedule next`: the ticks to come, what a change of clocks does to them, and which of them the windows
-//! of policies keep from starting a run.
+//! `firebreak schedule next`: lists upcoming ticks, how clock changes affect them, and which of
+//! them cannot start a run because a policy window is closed.
 
 use std::io::Write;
 
@@ -30,7 +30,7 @@ pub struct Schedules {
 
 #[derive(Debug, Clone, Subcommand)]
 enum Command {
-    /// Print the ticks to come of SanctionedExperiments, or of an expression
+    /// Print the upcoming ticks of SanctionedExperiments or of a schedule expression
     Next(Next),
 }
 
@@ -39,21 +39,22 @@ struct Next {
     /// Files with SanctionedExperiments
     #[arg(required_unless_present = "schedule")]
     paths: Vec<String>,
-    /// An expression: five cron fields, a name such as @weekly, or @every 24h
+    /// Schedule expression: five cron fields, a macro such as @weekly, or an interval such as
+    /// @every 24h
     #[arg(long, conflicts_with = "paths")]
     schedule: Option<String>,
-    /// The IANA zone of the expression
+    /// IANA time zone of the expression
     #[arg(long, default_value = "UTC", requires = "schedule")]
     time_zone: String,
-    /// From when on, RFC 3339; else from now on
+    /// Start time, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     from: Option<Timestamp>,
-    /// How many ticks of each schedule
+    /// Number of ticks to print per schedule
     #[arg(long, default_value_t = 5)]
     count: usize,
     #[command(flatten)]
     beside: Beside,
-    /// How the ticks are written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -64,7 +65,7 @@ struct Next {
     format: Format,
 }
 
-/// What `schedule next --format json` writes.
+/// Output of `schedule next --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct TicksReport {
@@ -80,13 +81,14 @@ struct Listed {
     experiment: Option<String>,
     schedule: String,
     time_zone: String,
-    /// Why it is not known whom it is aimed at, where a policy may keep it from there.
+    /// Reason that the experiment's target is unknown. Set only if a policy window may block a
+    /// tick.
     #[serde(skip_serializing_if = "Option::is_none")]
     unknown: Option<String>,
     ticks: Vec<Row>,
 }
 
-/// A tick, or one that is none because clocks change.
+/// A tick, or a time that is dropped because of a clock change.
 #[derive(Debug, Serialize)]
 struct Row {
     #[serde(rename = "utc")]
@@ -98,14 +100,14 @@ struct Row {
     closed: Vec<Closed>,
 }
 
-const SHIFTED: &str = "shifted: its time is skipped when the clock goes forward";
-const DROPPED: &str = "dropped: its time comes a second time when the clock goes back";
+const SHIFTED: &str = "shifted: the scheduled time is skipped when clocks go forward";
+const DROPPED: &str = "dropped: the scheduled time repeats when clocks go back";
 
 impl Schedules {
-    /// Writes what is asked for.
+    /// Runs the subcommand.
     ///
     /// # Errors
-    /// When a file cannot be read, a schedule is not one, or the output cannot be written.
+    /// Fails if a file cannot be read, a schedule is invalid, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let Command::Next(next) = &self.command;
         next.run(out)
@@ -124,7 +126,7 @@ impl Next {
         };
         if schedules.is_empty() {
             let paths = self.paths.join(", ");
-            bail!("no schedule in {paths}, expected a SanctionedExperiment with `schedules`");
+            bail!("no schedule found in {paths}: expected a SanctionedExperiment with `schedules`");
         }
         let report = TicksReport {
             version: VERSION,
@@ -161,7 +163,7 @@ impl Next {
         (from, held): (Timestamp, &Held),
     ) -> anyhow::Result<Listed> {
         let zone = zone(named)?;
-        // One that is not applied yet is as if it were applied then.
+        // An experiment that has not been applied yet is treated as created at `from`.
         let created = of.map(|it| it.timetable.created);
         let anchor = created.filter(|it| *it != Timestamp::UNIX_EPOCH);
         let anchor = anchor.unwrap_or(from);
@@ -169,9 +171,9 @@ impl Next {
             let schedule = Schedule::parse(text, dialect, &zone)?;
             Ok::<_, anyhow::Error>(schedule.anchored(anchor))
         };
-        let ours = anchored(Dialect::Ours).with_context(|| format!("schedule {text:?}"))?;
+        let ours = anchored(Dialect::Ours).with_context(|| format!("invalid schedule {text:?}"))?;
         if !ours.is_possible() {
-            bail!("schedule {text:?}: no day fits it");
+            bail!("schedule {text:?} matches no date");
         }
         let plain = anchored(Dialect::Standard)?;
         let mut ticks = rows(&ours, &plain, (from, &zone), self.count);
@@ -199,18 +201,18 @@ fn sanctioned(read: &Reading) -> Vec<Object> {
     objects.filter(|it| it.is(GROUP, KIND)).cloned().collect()
 }
 
-/// The SanctionedExperiments among manifests.
+/// Reads the SanctionedExperiments from manifests.
 ///
 /// # Errors
-/// When something cannot be read.
+/// Fails if an input cannot be read.
 pub fn experiments(paths: &[String]) -> anyhow::Result<Vec<Object>> {
     Ok(sanctioned(&read(paths)?))
 }
 
-/// A SanctionedExperiment that would be accepted.
+/// Validates and compiles a SanctionedExperiment.
 ///
 /// # Errors
-/// All that is wrong with it.
+/// Returns all validation errors in one message.
 pub fn compiled(object: &Object) -> anyhow::Result<Sanctioned> {
     Sanctioned::compile(object, Surroundings::NONE).map_err(|wrong| {
         let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
@@ -218,7 +220,7 @@ pub fn compiled(object: &Object) -> anyhow::Result<Sanctioned> {
     })
 }
 
-/// The ticks, and beside them those that Kubernetes would have and we have not.
+/// Returns the ticks, merged with those that a Kubernetes CronJob would fire but firebreak drops.
 fn rows(
     ours: &Schedule,
     plain: &Schedule,
@@ -244,7 +246,8 @@ fn rows(
         .collect()
 }
 
-/// The ticks after an instant, as long as they are wanted: by themselves, and by how many there were.
+/// Collects the ticks after `from` while `keep_going` returns true. It is called with each tick and
+/// the number collected so far.
 fn following(
     schedule: &Schedule,
     from: Timestamp,
@@ -273,7 +276,7 @@ fn text(out: &mut dyn Write, report: &TicksReport) -> anyhow::Result<()> {
         let of = of.map_or_else(String::new, |name| format!("{name}: "));
         writeln!(out, "{of}{} in {}", listed.schedule, listed.time_zone)?;
         if let Some(why) = &listed.unknown {
-            let warning = format!("{why}, so that the windows of every policy are held against it");
+            let warning = format!("{why}, so the windows of every policy are applied");
             writeln!(out, "  {}", Paint::warning(&warning))?;
         }
         for row in &listed.ticks {

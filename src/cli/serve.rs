@@ -1,4 +1,4 @@
-//! `firebreak serve`: the guard on a cluster.
+//! `firebreak serve`: runs the admission webhooks and controllers on a cluster.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -19,17 +19,17 @@ use crate::telemetry::logging;
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
 pub struct Serve {
-    /// The file of settings [env: FIREBREAK_CONFIG]
+    /// Path of the configuration file [env: FIREBREAK_CONFIG]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// Print every setting as it is in effect, and where it was set
+    /// Print the effective value and source of every setting
     #[arg(long)]
     print_config: bool,
     #[command(flatten)]
     flags: Flags,
 }
 
-/// The settings that were given as flags, by key. The flags are those of the table.
+/// Settings passed as flags, by key. The flags are generated from `SETTINGS`.
 #[derive(Debug, Clone, Default)]
 struct Flags(BTreeMap<&'static str, String>);
 
@@ -74,10 +74,10 @@ impl FromArgMatches for Flags {
 }
 
 impl Serve {
-    /// Serves until a signal comes.
+    /// Serves until the process receives a shutdown signal.
     ///
     /// # Errors
-    /// When the settings cannot be used or a port is taken.
+    /// Fails if the configuration is invalid or a port is in use.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let variable = |name: &str| std::env::var(name).ok();
         let path = self.config.clone();
@@ -108,13 +108,13 @@ impl Serve {
 
 fn serve(config: &Config) -> anyhow::Result<Outcome> {
     logging::start(config.log)?;
-    let runtime = tokio::runtime::Runtime::new().context("runtime")?;
+    let runtime = tokio::runtime::Runtime::new().context("failed to start the async runtime")?;
     let served = runtime.block_on(async {
         let signals = signals()?;
         let parts = Parts::of(config, Arc::new(Timestamp::now)).await?;
         Server::bind(config, parts)?.run(signals).await
     });
-    // What is left over has been waited for long enough.
+    // Remaining tasks have already had their grace period, so do not wait for them.
     runtime.shutdown_background();
     served.map(|()| Outcome::Fine)
 }

@@ -1,20 +1,23 @@
-//! Texts for people, of whatever was in a manifest: nothing in them is hidden, and nobody obeys them.
+//! Sanitizes output that contains untrusted text from manifests, so that it cannot hide characters
+//! or inject terminal or CI commands.
 
 use std::io::{self, Write};
 
 use crate::object::visible;
 
-/// What begins a colour of ours, up to which it is, and what ends it.
+/// Start of the escape sequence that `Paint` emits, up to the colour digit. `COLOR_RESET` ends the
+/// coloured text.
 const BEGIN: &str = "\u{1b}[1m\u{1b}[3";
 const END: &str = "\u{1b}[0m";
 
-/// What runners of pipelines take for an order wherever it stands in a log: those of GitHub and Azure, and TeamCity.
+/// Prefixes that CI runners treat as a command anywhere in a log line: GitHub Actions, Azure
+/// Pipelines and TeamCity.
 const ORDERS: [&str; 3] = ["##[", "##vso[", "##teamcity["];
 
-/// Writes what is told, as it can be shown.
+/// Buffers the output of `render`, sanitizes it and writes it to `out`.
 ///
 /// # Errors
-/// When it cannot be told or written.
+/// Fails if `render` fails or the output cannot be written.
 pub fn shown<T, E: From<io::Error>>(
     out: &mut dyn Write,
     tell: impl FnOnce(&mut dyn Write) -> Result<T, E>,
@@ -25,7 +28,7 @@ pub fn shown<T, E: From<io::Error>>(
     Ok(told)
 }
 
-/// A text of which everything can be seen but our own colours, and that gives no orders.
+/// Escapes invisible characters and CI commands, keeping only firebreak's own colour sequences.
 #[must_use]
 pub fn seen(text: &str) -> String {
     let (mut seen, mut rest) = (String::with_capacity(text.len()), text);
@@ -38,21 +41,21 @@ pub fn seen(text: &str) -> String {
     harmless(&seen)
 }
 
-/// Says something that is no result.
+/// Prints a sanitized diagnostic message to stderr.
 pub fn say(text: &str) {
-    // Where even this cannot be written, verdicts and the exit code have to say it alone.
+    // If stderr cannot be written, the verdicts and the exit code still report the result.
     let told = seen(&format!("firebreak: {text}"));
     let _ = writeln!(anstream::stderr(), "{told}");
 }
 
-/// What stands before the next text in a colour, that text, and what follows.
+/// Splits at the next coloured span into the text before, inside and after it.
 fn coloured(text: &str) -> Option<(&str, &str, &str)> {
     let (before, after) = text.split_once(BEGIN)?;
     let (coloured, after) = after.split_once(END)?;
     Some((before, coloured, after))
 }
 
-/// A text of which no line is an order to whoever runs a pipeline: in what would begin one stands a space.
+/// Inserts a space into every sequence that a CI runner would treat as the start of a command.
 #[must_use]
 pub fn harmless(text: &str) -> String {
     let mut harmless = String::with_capacity(text.len());
@@ -71,14 +74,15 @@ pub fn harmless(text: &str) -> String {
     })
 }
 
-/// JSON that says the same, and gives no orders where it is printed into a log: those that count within a line begin
-/// with two `#`, which stand in texts alone.
+/// Escapes CI commands in JSON without changing its value, so that it is safe to print to a log.
+/// Commands that are recognized mid-line start with `##`, which can only occur inside JSON strings.
 #[must_use]
 pub fn harmless_json(json: &str) -> String {
     json.replace("##", r"#\u0023")
 }
 
-/// A line from its first sign on: a colour before it is taken away where nobody sees it.
+/// Strips leading whitespace and a leading colour sequence, because colours are removed when the
+/// output is not a terminal.
 fn uncoloured(line: &str) -> &str {
     let line = line.trim_start();
     let coloured = line.strip_prefix(BEGIN);

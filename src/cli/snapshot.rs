@@ -1,4 +1,4 @@
-//! `firebreak snapshot`: what a decision needs of a live cluster, as files that `--world` takes.
+//! `firebreak snapshot`: saves the cluster state that verdicts depend on, as files for `--world`.
 
 use std::fs;
 use std::io::Write;
@@ -25,13 +25,13 @@ pub struct Snapshot {
     live: Live,
     #[command(flatten)]
     naming: Naming,
-    /// The folder to write to, a file for each kind: it is made where it is not there, and holds no
-    /// manifests yet. Without it everything is written to standard output as one stream of documents
+    /// Directory to write to, with one file per kind. Created if it does not exist, and must not
+    /// contain manifests. If omitted, writes one YAML stream to standard output
     #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
 }
 
-/// What is recorded of a kind.
+/// The recorded objects of one kind.
 struct Part {
     resource: String,
     objects: usize,
@@ -40,11 +40,12 @@ struct Part {
 }
 
 impl Snapshot {
-    /// Records the cluster. A snapshot is whole, or there is none: nobody could tell by the files what
-    /// is missing in them.
+    /// Records the cluster. Writes a complete snapshot or nothing, because the files would not show
+    /// what is missing.
     ///
     /// # Errors
-    /// When the cluster does not answer, a kind cannot be listed, or something cannot be written.
+    /// Fails if the cluster is unreachable, a kind cannot be listed, or the output cannot be
+    /// written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         if let Some(folder) = &self.output {
             must_be_free(folder)?;
@@ -59,9 +60,9 @@ impl Snapshot {
         for part in &parts {
             tell(&part.doubts);
         }
-        let names = hashing.map_or("", |_| "; its names are hashed");
+        let names = hashing.map_or("", |_| "; names are hashed");
         let head = format!(
-            "# recorded at {now:.0} by firebreak {}: `--now {now:.0}` judges as of then{names}\n",
+            "# recorded at {now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{names}\n",
             env!("CARGO_PKG_VERSION")
         );
         match &self.output {
@@ -72,7 +73,8 @@ impl Snapshot {
     }
 }
 
-/// Objects as they are recorded, each with what may not mean what it did; or why one cannot be.
+/// For each object, its YAML and pseudonymization warnings, or the error that prevented recording
+/// it.
 type Recorded = Vec<anyhow::Result<(String, Vec<String>)>>;
 
 fn record(
@@ -89,13 +91,13 @@ fn record(
     Ok(Some(recorded))
 }
 
-/// An object as a document of YAML.
+/// Serializes an object as a YAML document.
 ///
 /// # Errors
-/// When it cannot be written.
+/// Fails if the object cannot be serialized.
 pub fn document(object: &Object) -> anyhow::Result<String> {
     let text = serde_saphyr::to_string(object.value());
-    text.with_context(|| format!("{} cannot be written", object.reference()))
+    text.with_context(|| format!("failed to serialize {}", object.reference()))
 }
 
 fn whole(seen: Vec<Seen<Recorded>>) -> anyhow::Result<Vec<Part>> {
@@ -108,7 +110,7 @@ fn whole(seen: Vec<Seen<Recorded>>) -> anyhow::Result<Vec<Part>> {
     }
     if !missing.is_empty() {
         let missing = missing.join("\n  ");
-        bail!("the snapshot would not be whole, and nothing was written:\n  {missing}");
+        bail!("the snapshot would be incomplete, so nothing was written:\n  {missing}");
     }
     parts.retain(|part| !part.documents.is_empty());
     Ok(parts)
@@ -131,14 +133,14 @@ fn part(served: &Served, documents: Recorded) -> anyhow::Result<Part> {
     })
 }
 
-/// That there is nothing of a kind, where that matters: what is named and is not there may else be
-/// anywhere.
+/// Returns an empty List, which records that a kind has no objects. Without it, a referenced object
+/// that is missing from the snapshot could still exist.
 #[must_use]
 pub fn nothing(version: &str, kind: &str) -> String {
     format!("apiVersion: {version}\nkind: {kind}List\nitems: []\n")
 }
 
-/// What is there already would be taken for a part of the cluster.
+/// Fails if the directory contains manifests, which would later be read as part of the cluster.
 fn must_be_free(folder: &Path) -> anyhow::Result<()> {
     if !folder.exists() {
         return Ok(());
@@ -150,14 +152,15 @@ fn must_be_free(folder: &Path) -> anyhow::Result<()> {
     }
     match there.files.first() {
         Some(file) => bail!(
-            "{:?} is there already, expected a folder without manifests",
+            "{:?} already exists: --output must be a directory without manifests",
             file.display().to_string()
         ),
         None => Ok(()),
     }
 }
 
-/// Writes a file for each part, or none, and tells of them once all are there.
+/// Writes one file per kind and then lists the files. On failure, removes the files that it
+/// created.
 fn write(folder: &Path, head: &str, parts: &[Part], out: &mut dyn Write) -> anyhow::Result<()> {
     let told = |path: &Path| path.display().to_string();
     fs::create_dir_all(folder).with_context(|| told(folder))?;
@@ -171,7 +174,7 @@ fn write(folder: &Path, head: &str, parts: &[Part], out: &mut dyn Write) -> anyh
         });
         if written.is_err() {
             for path in &made {
-                // Where even that fails, what is said has to be enough.
+                // Cleanup is best effort. The write error is reported either way.
                 let _ = fs::remove_file(path);
             }
         }

@@ -1,16 +1,15 @@
-//! Colour, for people. The stream that is written to strips it where there is no terminal, or
-//! where `NO_COLOR` is set.
+//! Terminal colours. The output stream strips them if it is not a terminal or `NO_COLOR` is set.
 
 use anstyle::{AnsiColor, Style};
 
 use crate::judge::Decision;
 use crate::run::spec::status::OutcomeWord;
 
-/// Colours by meaning.
+/// Colours text according to its meaning.
 pub struct Paint;
 
 impl Paint {
-    /// A line in the colour of its decision.
+    /// Colours text by decision.
     #[must_use]
     pub fn decision(decision: Decision, text: &str) -> String {
         let colour = match decision {
@@ -21,7 +20,7 @@ impl Paint {
         paint(colour, text)
     }
 
-    /// How a run ended, in the colour of that.
+    /// Colours text by the outcome of a run.
     #[must_use]
     pub fn outcome(outcome: OutcomeWord, text: &str) -> String {
         let colour = match outcome {
@@ -34,13 +33,13 @@ impl Paint {
         paint(colour, text)
     }
 
-    /// A warning.
+    /// Colours a warning.
     #[must_use]
     pub fn warning(text: &str) -> String {
         paint(AnsiColor::Yellow, text)
     }
 
-    /// Something that could not be read.
+    /// Colours an error, such as an unreadable input.
     #[must_use]
     pub fn failure(text: &str) -> String {
         paint(AnsiColor::Red, text)

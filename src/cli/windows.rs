@@ -1,4 +1,4 @@
-//! The windows of policies, held against ticks to come as whoever makes runs of them will.
+//! Evaluates policy windows against upcoming ticks, as the run controller will.
 
 use std::time::Duration;
 
@@ -17,61 +17,63 @@ use crate::manifests::NAMESPACE;
 use crate::policy::{PolicySet, Shut, may_shut};
 use crate::run::sanctioned::Sanctioned;
 
-/// Arguments that say which policies are held against something, and in which cluster.
+/// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
 pub struct Beside {
-    /// Policies, files or directories, in place of those of the world or of the live cluster
+    /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
     policy: Vec<String>,
     #[command(flatten)]
     meant: Meant,
 }
 
-/// Policies, and the cluster that tells whom they protect.
+/// Policies, and the cluster state that determines what they protect.
 pub struct Held {
-    /// The cluster.
+    /// The cluster state.
     pub inventory: Inventory,
     /// The policies.
     pub policies: PolicySet,
 }
 
-/// A window that keeps a tick from starting a run.
+/// A closed window that prevents a tick from starting a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Closed {
-    /// The policy.
+    /// Name of the policy.
     policy: String,
-    /// What of it is closed: a blackout by its name, or the hours allowed.
+    /// Name of the blackout, or the allowed hours.
     window: String,
-    /// The same as a phrase, with the time.
+    /// Human-readable description of the window, including the time.
     message: String,
-    /// Whether the policy protects what the tick is for; else nobody knows what that is.
+    /// True if the policy protects the tick's target. False if the target is unknown.
     certain: bool,
 }
 
 impl Beside {
-    /// Whether any of them is given.
+    /// Whether a cluster was specified.
     ///
     /// # Errors
-    /// When there are policies and no cluster, or two clusters.
+    /// Fails if policies are given without a cluster, or two clusters are given.
     pub fn is_given(&self) -> anyhow::Result<bool> {
         let cluster = self.meant.is_live()? || !self.meant.world.is_empty();
         if !cluster && !self.policy.is_empty() {
-            bail!("--policy protects what is in a cluster, expected --world or --context");
+            bail!("--policy requires a cluster: specify --world or --context");
         }
         Ok(cluster)
     }
 
-    /// Reads them. Where no cluster is named the manifests are it, as for `check`.
+    /// Loads the cluster and the policies. If no cluster is specified, the manifests serve as the
+    /// cluster, as in `check`.
     ///
     /// # Errors
-    /// When something cannot be read or used: no policy would look like one that permits everything.
+    /// Fails if an input is unreadable or invalid. Continuing without a policy would make
+    /// everything look permitted.
     pub fn read(&self, manifests: &mut Reading) -> anyhow::Result<Held> {
         let instead = Instead::read(&self.policy)?;
         let policed = !instead.has_policies();
         let (inventory, permitted) = self.meant.read(manifests, policed)?;
         let policies = Rules::choose(instead, permitted)?.set;
         if let Some(broken) = policies.broken().first() {
-            bail!("policies are not known, expected --policy: {broken}");
+            bail!("failed to load policies, specify them with --policy: {broken}");
         }
         Ok(Held {
             inventory,
@@ -81,8 +83,9 @@ impl Beside {
 }
 
 impl Held {
-    /// What keeps a run from beginning at a tick. Of an experiment whose database or workload is not known, and of
-    /// a bare schedule, that is whatever any policy closes.
+    /// Returns the windows that prevent a run from starting at `tick`. For a bare schedule, or an
+    /// experiment whose database or workload is unknown, returns the closed windows of every
+    /// policy.
     #[must_use]
     pub fn closed(&self, sanctioned: Option<&Sanctioned>, tick: Timestamp) -> Vec<Closed> {
         let known = sanctioned.map(|it| {
@@ -106,7 +109,7 @@ impl Held {
         found.into_iter().map(told).collect()
     }
 
-    /// Why it is not known what an experiment is aimed at; nothing where it is.
+    /// Returns the reason that an experiment's target is unknown, or `None` if it is known.
     #[must_use]
     pub fn unknown(&self, sanctioned: &Sanctioned) -> Option<String> {
         let at = Timestamp::UNIX_EPOCH;
@@ -115,7 +118,7 @@ impl Held {
     }
 }
 
-/// What becomes of a tick, a phrase; empty where nothing keeps it.
+/// Describes why a tick is or may be skipped. Returns an empty string if no window is closed.
 #[must_use]
 pub fn told(closed: &[Closed]) -> String {
     let Some(first) = closed.first() else {

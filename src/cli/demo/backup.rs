@@ -1,5 +1,5 @@
-//! The part of `firebreak demo` that is about backups: one example database sent to the webhook, and what
-//! it leaves with.
+//! The backup part of `firebreak demo`: sends an example database to the mutating webhook and shows
+//! the result.
 
 use std::io::Write;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -25,16 +25,16 @@ use crate::webhook::backup::{Answer, Awaited, Injector, Question, Source};
 use crate::webhook::handlers::Giver;
 use crate::webhook::review;
 
-/// The file of the database that is shown.
+/// File of the database that the demo shows.
 const SHOWN: &str = "examples/databases/percona-xtradb.yaml";
 
-/// What a watch would keep of the example databases.
+/// Stands in for the watch cache, with fixed contents for the example databases.
 struct Kept(Arc<Beside>);
 
 impl Outlook for Kept {
     fn view(&self, _: Timestamp) -> View {
         View {
-            inventory: Arc::new(Inventory::unlisted("nobody looks at the cluster")),
+            inventory: Arc::new(Inventory::unlisted("the demo does not watch a cluster")),
             policies: Arc::new(PolicySet::default()),
         }
     }
@@ -44,7 +44,7 @@ impl Outlook for Kept {
     }
 }
 
-/// The manifests of the examples in place of an API server that is asked.
+/// Serves lookups from the example manifests instead of an API server.
 struct Manifests(Mutex<Vicinity>);
 
 impl Manifests {
@@ -79,10 +79,10 @@ impl Source for Manifests {
     }
 }
 
-/// What gives the example databases backups.
+/// Builds the mutating webhook that adds backups to the example databases.
 ///
 /// # Errors
-/// When an embedded file cannot be read.
+/// Fails if an embedded file cannot be parsed.
 pub fn giver() -> anyhow::Result<Giver> {
     let mut cluster = Cluster::default();
     for object in written_defaults()? {
@@ -95,26 +95,27 @@ pub fn giver() -> anyhow::Result<Giver> {
     })
 }
 
-/// Sends a database that is applied without backups to the webhook at `url`, and shows what comes back.
+/// Sends a database without backups to the webhook at `url` and shows the resulting change.
 ///
 /// # Errors
-/// When the webhook does not answer, or does not add to it.
+/// Fails if the webhook does not respond or returns no patch.
 pub async fn show_database(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<()> {
     let mut all = databases()?.subjects.into_iter();
     let shown = all.find(|it| it.source.file == SHOWN).context(SHOWN)?;
     let (source, before) = (shown.source, shown.request.object.context(SHOWN)?);
     let body = serde_json::to_vec(&review(&before, "example-database"))?;
     let answer = client.post(url, body).await?;
-    let patch = review::patch(&answer).context("nothing is added to the example of a database")?;
-    let after = applied(before.value(), &patch).context("a patch that does not fit")?;
+    let patch =
+        review::patch(&answer).context("the webhook returned no patch for the example database")?;
+    let after = applied(before.value(), &patch).context("failed to apply the webhook's patch")?;
     let after = Object::new(after)?.in_namespace(&before.reference().namespace);
     let name = text(&answer, "/response/auditAnnotations/defaults");
     let title = title(&source, &Named::from(before.reference()));
     writeln!(
         out,
-        "\n/mutate answers over HTTPS to a database that is applied without backups:\n"
+        "\nresponse of /mutate over HTTPS for a database applied without backups:\n"
     )?;
-    writeln!(out, "{title} gets backups of BackupDefaults {name}")?;
+    writeln!(out, "{title} gets backups from BackupDefaults {name}")?;
     let warnings = answer
         .pointer("/response/warnings")
         .and_then(Value::as_array);

@@ -1,4 +1,4 @@
-//! An HTTPS client that trusts one authority, to talk to the demo's own webhook.
+//! HTTPS client for the demo's webhook. It trusts a single CA.
 
 use anyhow::{Context as _, ensure};
 use bytes::Bytes;
@@ -18,10 +18,10 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client that trusts this authority (PEM) alone.
+    /// Creates a client that trusts only the given PEM CA certificate.
     ///
     /// # Errors
-    /// When the PEM holds no certificate.
+    /// Fails if the PEM contains no certificate.
     pub fn new(authority: &str) -> anyhow::Result<Self> {
         let connector = HttpsConnectorBuilder::new()
             .with_tls_config(tls::client(authority)?)
@@ -34,28 +34,32 @@ impl Client {
         })
     }
 
-    /// Posts JSON and reads the JSON that comes back.
+    /// Posts JSON and parses the JSON response.
     ///
     /// # Errors
-    /// When there is no answer, or one that is not 200 with JSON.
+    /// Fails if the request fails, the status is not a success, or the body is not JSON.
     pub async fn post(&self, url: &str, body: Vec<u8>) -> anyhow::Result<Value> {
         let request = http::Request::post(url)
             .header("content-type", "application/json")
             .body(Full::from(body))
-            .context("request")?;
-        let response = self.pool.request(request).await.context("no answer")?;
+            .context("failed to build request")?;
+        let response = self
+            .pool
+            .request(request)
+            .await
+            .context("request to the webhook failed")?;
         let status = response.status();
         let body = response
             .into_body()
             .collect()
             .await
-            .context("answer cut short")?
+            .context("failed to read response body")?
             .to_bytes();
         ensure!(
             status.is_success(),
             "{status}: {}",
             String::from_utf8_lossy(&body)
         );
-        serde_json::from_slice(&body).context("the answer is no JSON")
+        serde_json::from_slice(&body).context("response body is not valid JSON")
     }
 }

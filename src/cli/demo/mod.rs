@@ -1,4 +1,4 @@
-//! `firebreak demo`: the webhook on loopback, and every example sent to it.
+//! `firebreak demo`: starts the webhook on loopback and sends it every example.
 
 pub mod backup;
 pub mod client;
@@ -33,18 +33,18 @@ use client::Client;
 /// Arguments of `demo`.
 #[derive(Debug, Clone, Args)]
 pub struct Demo {
-    /// Keep the webhook up afterwards, and print a `curl` line for it
+    /// Keep the webhook running afterwards and print a `curl` command to call it
     #[arg(long)]
     serve: bool,
-    /// Where it listens; port 0 takes a free one
+    /// Address to listen on. Port 0 selects a free port
     #[arg(long, default_value = "127.0.0.1:0")]
     listen: String,
 }
 
-/// For how long connections are waited for in the end.
+/// Time to wait for open connections at shutdown.
 const ENDING: Duration = Duration::from_secs(1);
 
-/// What came back.
+/// The parts of an AdmissionReview response that the demo checks.
 struct Reply {
     decision: Decision,
     reasons: Vec<String>,
@@ -52,12 +52,13 @@ struct Reply {
 }
 
 impl Demo {
-    /// Starts the webhook, sends it every example and compares.
+    /// Starts the webhook, sends it every example and compares the responses with the expectations.
     ///
     /// # Errors
-    /// When the webhook cannot be started or reached.
+    /// Fails if the webhook cannot be started or reached.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let runtime = tokio::runtime::Runtime::new().context("runtime")?;
+        let runtime =
+            tokio::runtime::Runtime::new().context("failed to start the async runtime")?;
         runtime.block_on(self.play(out))
     }
 
@@ -74,7 +75,7 @@ impl Demo {
         let client = Client::new(&certificate.authority)?;
         writeln!(
             out,
-            "webhook: {url}, example cluster of {NOW}, policies/default.yaml\n"
+            "webhook: {url}, example cluster as of {NOW}, policies/default.yaml\n"
         )?;
         let outcome = send_all(out, &client, &url).await?;
         show_database(out, &client, &format!("{origin}/mutate")).await?;
@@ -83,7 +84,7 @@ impl Demo {
         }
         drop(client);
         phase.send_replace(Phase::Closing);
-        serving.await.context("webhook")??;
+        serving.await.context("webhook task failed")??;
         Ok(outcome)
     }
 }
@@ -101,7 +102,7 @@ fn guard() -> anyhow::Result<Guard> {
     Ok(Guard::new(Arc::new(view), Arc::new(now)))
 }
 
-/// The policies that we ship for want of others.
+/// Compiles the built-in default policies.
 fn default_policies() -> anyhow::Result<PolicySet> {
     let reading = Reader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
     let policies: Vec<Object> = whole(reading)?.into_iter().map(|m| m.object).collect();
@@ -126,13 +127,13 @@ async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Re
         describe(out, example, &reply, met)?;
     }
     let verdict = if unexpected == 0 {
-        "each as expected"
+        "all as expected"
     } else {
         "NOT all as expected"
     };
     writeln!(
         out,
-        "{} reviews answered over HTTPS, {verdict}",
+        "{} admission reviews sent over HTTPS, {verdict}",
         examples.len()
     )?;
     Ok(if unexpected == 0 {
@@ -145,11 +146,11 @@ async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Re
 fn reply(answer: &Value) -> anyhow::Result<Reply> {
     let response = answer
         .get("response")
-        .context("an answer without response")?;
+        .context("AdmissionReview has no response")?;
     let allowed = response
         .get("allowed")
         .and_then(Value::as_bool)
-        .context("no decision")?;
+        .context("AdmissionReview response has no `allowed` field")?;
     let warnings = response
         .get("auditAnnotations")
         .and_then(|all| all.get("decision"));
@@ -203,23 +204,28 @@ fn describe(
     Ok(())
 }
 
-/// Keeps the webhook up until it is interrupted.
 async fn stay(out: &mut dyn Write, certificate: &Throwaway, url: &str) -> anyhow::Result<()> {
     let folder = std::env::temp_dir().join(format!("firebreak-demo-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).context("folder for the certificate")?;
+    std::fs::create_dir_all(&folder).context("failed to create temporary directory")?;
     let (authority, review) = (folder.join("ca.crt"), folder.join("review.json"));
-    std::fs::write(&authority, &certificate.authority).context("certificate")?;
+    std::fs::write(&authority, &certificate.authority).context("failed to write CA certificate")?;
     let denied = |example: &Example| example.expected.decision == "Deny";
-    let example = examples()?.into_iter().find(denied).context("no example")?;
-    std::fs::write(&review, example.review.to_string()).context("review")?;
+    let example = examples()?
+        .into_iter()
+        .find(denied)
+        .context("no example expects a denial")?;
+    std::fs::write(&review, example.review.to_string())
+        .context("failed to write AdmissionReview")?;
     writeln!(
         out,
         "\nstill serving; press Ctrl-C to stop. Try:\n\n  {}\n",
         curl(&authority, &review, url)
     )?;
     out.flush()?;
-    let interrupted = tokio::signal::ctrl_c().await.context("signal");
-    std::fs::remove_dir_all(&folder).context("folder for the certificate")?;
+    let interrupted = tokio::signal::ctrl_c()
+        .await
+        .context("failed to wait for Ctrl-C");
+    std::fs::remove_dir_all(&folder).context("failed to remove temporary directory")?;
     interrupted
 }
 

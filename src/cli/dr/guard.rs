@@ -1,4 +1,4 @@
-//! What the guard would say to the runs of a scenario.
+//! Previews the validating webhook's verdict on the runs of a scenario.
 
 use std::collections::BTreeSet;
 
@@ -11,16 +11,17 @@ use crate::policy::Enforcement;
 use crate::run::sanctioned::Sanctioned;
 use crate::webhook::run::foreseen;
 
-/// How many reasons are told.
+/// Maximum number of denial reasons to report.
 const TOLD: usize = 4;
 
-/// Why the guard would deny its runs; nothing where it would not.
+/// Returns the reasons that the webhook would deny the experiment's runs. Empty if it would admit
+/// them.
 ///
 /// # Errors
-/// When there is nobody whom it could hit; a phrase.
+/// Returns a message if the experiment has nothing to target.
 pub fn denied(sanctioned: &Sanctioned, held: &Held, now: Timestamp) -> Result<Vec<String>, String> {
     if sanctioned.template.is_none() {
-        return Err("it has no chaos object".to_owned());
+        return Err("the experiment has no chaos object".to_owned());
     }
     let cluster = (&held.inventory, &held.policies);
     let foreseen = foreseen((sanctioned, &account(NAMESPACE)), cluster, now)?;

@@ -1,5 +1,5 @@
-//! `firebreak dr import`: disaster-recovery scenarios as sanctioned experiments that would be accepted, and where a
-//! cluster is given, whose runs would be admitted there.
+//! `firebreak dr import`: converts disaster recovery scenarios to valid SanctionedExperiments. If a
+//! cluster is given, also checks that their runs would be admitted there.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -17,32 +17,32 @@ use crate::object::{Object, on_one_line};
 use crate::run::disaster::{LOGIN, List, Scenario};
 use crate::run::spec::probe::ProbeSpec;
 
-/// The kinds of workloads; all others are databases.
+/// Workload kinds. Any other kind is treated as a database.
 const WORKLOADS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
 
 /// Arguments of `dr import`.
 #[derive(Debug, Clone, Args)]
 pub struct Importing {
-    /// The list, JSON
+    /// JSON file with the scenario list
     file: PathBuf,
-    /// Their namespace
+    /// Namespace of the generated experiments
     #[arg(long)]
     namespace: String,
-    /// The database that they are aimed at, KIND/NAME
+    /// Database that the experiments target, as KIND/NAME
     #[arg(long)]
     database: String,
-    /// Another one for a scenario, by its name with underscores: SCENARIO=KIND/NAME; a workload where
-    /// its kind is Deployment, StatefulSet or DaemonSet
+    /// Override the target of one scenario, as SCENARIO=KIND/NAME, where SCENARIO is its name with
+    /// underscores. The kinds Deployment, StatefulSet and DaemonSet select a workload
     #[arg(long)]
     target: Vec<String>,
     #[command(flatten)]
     beside: Beside,
-    /// The instant of that judgement, RFC 3339; now by default
+    /// Time to evaluate policies at, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
 }
 
-/// At what scenarios are aimed.
+/// The default target and the per-scenario overrides.
 struct Targets {
     usual: (String, String),
     others: BTreeMap<String, (String, String)>,
@@ -53,7 +53,7 @@ impl Targets {
         let mut all = BTreeMap::new();
         for other in others {
             let Some((slug, target)) = other.split_once('=') else {
-                bail!("--target {other:?}, expected SCENARIO=KIND/NAME");
+                bail!("invalid --target {other:?}: expected SCENARIO=KIND/NAME");
             };
             all.insert(slug.to_owned(), subject(target)?);
         }
@@ -76,15 +76,16 @@ fn subject(text: &str) -> anyhow::Result<(String, String)> {
         Some((kind, name)) if !kind.is_empty() && !name.is_empty() => {
             Ok((kind.to_owned(), name.to_owned()))
         }
-        _ => bail!("{text:?}, expected KIND/NAME"),
+        _ => bail!("invalid target {text:?}: expected KIND/NAME"),
     }
 }
 
 impl Importing {
-    /// Prints the experiments, and of what cannot be one why not.
+    /// Prints the experiments, and a comment with the reason for each scenario that cannot be
+    /// imported.
     ///
     /// # Errors
-    /// When the list or the cluster cannot be read, or the output cannot be written.
+    /// Fails if the list or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let targets = Targets::parse(&self.database, &self.target)?;
         let list = scenarios(&self.file)?;
@@ -112,7 +113,7 @@ impl Importing {
         Ok(Outcome::of(0, failed))
     }
 
-    /// A scenario as an experiment that would be accepted.
+    /// Converts a scenario to the YAML of a valid experiment.
     fn imported(
         &self,
         (list, scenario): (&List, &Scenario),
@@ -129,7 +130,7 @@ impl Importing {
             let now = self.now.unwrap_or_else(Timestamp::now);
             let elsewhere = |why: String| {
                 let slug = &scenario.slug;
-                format!("{why}; --target {slug}=KIND/NAME aims it at something else")
+                format!("{why}; use --target {slug}=KIND/NAME to choose another target")
             };
             let denied = guard::denied(&sanctioned, held, now).map_err(elsewhere)?;
             if !denied.is_empty() {
@@ -144,13 +145,16 @@ impl Importing {
     }
 }
 
-/// What its author has to know of how it is found that nothing was lost.
+/// Returns a YAML comment that tells the author how data loss is checked.
 fn remark(scenario: &Scenario, probes: &[ProbeSpec]) -> String {
     match (scenario.keeps_data(), probes) {
         (false, _) => String::new(),
         (true, []) => {
-            "# Nothing may be lost, and nothing checks that: docs/probes.md says how.\n".to_owned()
+            "# This scenario allows no data loss, but no probe checks that. See docs/probes.md.\n"
+                .to_owned()
         }
-        (true, _) => format!("# Its probes log in with the Secret {LOGIN} beside it.\n"),
+        (true, _) => {
+            format!("# The probes log in with the Secret {LOGIN} in the same namespace.\n")
+        }
     }
 }

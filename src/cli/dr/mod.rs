@@ -1,4 +1,5 @@
-//! `firebreak dr`: lists of disaster-recovery scenarios, checked, imported, and held against what is exercised.
+//! `firebreak dr`: validates and imports lists of disaster recovery scenarios, and reports which
+//! scenarios are exercised.
 
 pub mod guard;
 pub mod import;
@@ -28,20 +29,24 @@ pub struct Disasters {
 
 #[derive(Debug, Clone, Subcommand)]
 enum Command {
-    /// Hold a list against its rules; exit 1 when one is broken
+    /// Validate a scenario list
+    ///
+    /// Exits with 1 if the list has errors.
     Validate {
-        /// The list, JSON
+        /// JSON file with the scenario list
         file: PathBuf,
-        /// The folder of its tests
+        /// Directory with the scenarios' tests
         #[arg(long)]
         tests: Option<PathBuf>,
     },
-    /// Print a SanctionedExperiment for each scenario that is automated; where a cluster is given, for those whose
-    /// runs the guard would admit there
+    /// Print a SanctionedExperiment for each automated scenario
+    ///
+    /// If a cluster is given, prints only those whose runs the validating webhook would admit
+    /// there.
     Import(Box<Importing>),
-    /// Show which scenarios are exercised, the gravest first
+    /// Show which scenarios are exercised, highest risk first
     Coverage {
-        /// The list, JSON
+        /// JSON file with the scenario list
         file: PathBuf,
         /// Files with SanctionedExperiments
         experiments: Vec<String>,
@@ -49,10 +54,10 @@ enum Command {
 }
 
 impl Disasters {
-    /// Does what is asked for.
+    /// Runs the subcommand.
     ///
     /// # Errors
-    /// When a file cannot be read, or the output cannot be written.
+    /// Fails if a file cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
             Command::Validate { file, tests } => {
@@ -66,10 +71,10 @@ impl Disasters {
     }
 }
 
-/// The one document of a file.
+/// Reads a file that must contain exactly one document.
 ///
 /// # Errors
-/// When it cannot be read, or there are more or fewer.
+/// Fails if the file cannot be read, or has no document or more than one.
 pub fn document(file: &Path) -> anyhow::Result<Document> {
     let text = files::text(file).map_err(|why| anyhow::anyhow!("{}: {why}", file.display()))?;
     let mut documents = yaml::read(&text, yaml::LARGEST).into_iter();
@@ -81,14 +86,17 @@ pub fn document(file: &Path) -> anyhow::Result<Document> {
     }
 }
 
-/// The scenarios of a file.
+/// Reads the scenario list from a file.
 ///
 /// # Errors
-/// When it cannot be read, or holds none.
+/// Fails if the file cannot be read or contains no scenarios.
 pub fn scenarios(file: &Path) -> anyhow::Result<List> {
     let list = disaster::read(&document(file)?.value, None);
     if list.scenarios.is_empty() {
-        bail!("{}: no scenario, expected a list of them", file.display());
+        bail!(
+            "{}: expected a list with at least one scenario",
+            file.display()
+        );
     }
     Ok(list)
 }
@@ -114,7 +122,7 @@ fn validate(out: &mut dyn Write, file: &Path, tests: Option<&Path>) -> anyhow::R
     Ok(Outcome::of(errors, 0))
 }
 
-/// The names of the files in a folder.
+/// Returns the names of the files in a directory.
 fn names(folder: &Path) -> anyhow::Result<BTreeSet<String>> {
     let entries = std::fs::read_dir(folder).with_context(|| folder.display().to_string())?;
     let mut names = BTreeSet::new();
@@ -152,7 +160,7 @@ fn coverage(out: &mut dyn Write, file: &Path, experiments: &[String]) -> anyhow:
         covered += usize::from(by.is_some());
         let state = match (by, it.enabled) {
             (Some(name), _) => format!("exercised by {name}"),
-            (None, true) => "automated by its list, and exercised by nothing here".to_owned(),
+            (None, true) => "marked as automated, but no experiment exercises it".to_owned(),
             (None, false) => format!("not automated: {}", it.why_not()),
         };
         let name = on_one_line(&it.name);
@@ -171,12 +179,13 @@ fn coverage(out: &mut dyn Write, file: &Path, experiments: &[String]) -> anyhow:
     writeln!(out)?;
     writeln!(
         out,
-        "{covered} of {all} scenarios are exercised ({percent} %), {automated} are automated by their list"
+        "{covered} of {all} scenarios are exercised ({percent} %), {automated} are marked as automated"
     )?;
     Ok(Outcome::Fine)
 }
 
-/// Of each component in how many scenarios it is affected, and how many of those are exercised.
+/// Returns, for each component, the number of exercised scenarios and the total number of scenarios
+/// that affect it.
 fn components<'s>(
     scenarios: &[&'s Scenario],
     exercised: &BTreeMap<String, String>,
@@ -193,7 +202,7 @@ fn components<'s>(
     counts
 }
 
-/// The experiments among manifests, by the scenario that they exercise.
+/// Reads the experiments from manifests and maps each scenario to the experiment that exercises it.
 fn exercised(paths: &[String]) -> anyhow::Result<BTreeMap<String, String>> {
     let ours = schedule::experiments(paths)?;
     let named = ours.iter().map(|it| (it.annotation(SCENARIO), it));

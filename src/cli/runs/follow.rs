@@ -1,6 +1,7 @@
-//! Waiting for a run: what happens to it is told as it happens, and on a terminal also how far it is now.
+//! Waits for a run and prints its events as they happen. On a terminal, also shows the current
+//! progress.
 //!
-//! Whoever waits only looks: the run goes on when they stop.
+//! Waiting is read-only: the run continues if the user stops waiting.
 
 use std::fmt::Debug;
 use std::io::Write;
@@ -23,24 +24,24 @@ use crate::run::spec::status::{
     CheckStatus, ExperimentRunStatus, Happening, OutcomeWord, PhaseWord, ResultWord, WatchStatus,
 };
 
-/// How often it is looked how far a run is.
 const LOOK: Duration = Duration::from_secs(1);
-/// For how long nobody may answer.
+/// Maximum time to keep retrying while the API server is unavailable.
 const PATIENCE: Duration = Duration::from_mins(1);
-/// The exit code where a run is not over in time.
+/// Exit code if the run does not finish within `--timeout`.
 const LATE: u8 = 6;
-/// The exit code of who is interrupted, as shells have it.
+/// Exit code on SIGINT, following the shell convention.
 const INTERRUPTED: u8 = 130;
-/// What a run ends with that was only to be tried.
+/// Status reason of a completed dry run.
 const TRIED: &str = "DryRun";
 
-/// A run that is waited for.
+/// Follows a run until it finishes.
 pub struct Followed {
     runs: Api<ExperimentRun>,
     called: Called,
 }
 
-/// The outcome of a wait that failed. Its codes are those of runs, so that none is taken for another.
+/// Reports an error during the wait. Uses the exit code of a run error, so that it cannot be
+/// mistaken for another run outcome.
 #[must_use]
 pub fn failed(error: &anyhow::Error) -> Outcome {
     if !is_broken_pipe(error) {
@@ -49,7 +50,7 @@ pub fn failed(error: &anyhow::Error) -> Outcome {
     Outcome::Ended(code(None))
 }
 
-/// The exit code of an end.
+/// Maps the outcome of a run to an exit code.
 fn code(outcome: Option<OutcomeWord>) -> u8 {
     match outcome {
         Some(OutcomeWord::Passed) => 0,
@@ -61,15 +62,15 @@ fn code(outcome: Option<OutcomeWord>) -> u8 {
     }
 }
 
-/// Says that a run goes on of which nothing more is told, and how it can be ended.
+/// Tells the user that the run continues unobserved, and how to stop it.
 pub fn goes_on(run: &Called, why: &str) {
     say(&format!(
-        "{run} {why}, and goes on: `firebreak stop {run}` ends it, `firebreak status` tells how far it is"
+        "{run} {why}; the run continues: stop it with `firebreak stop {run}`, or check it with `firebreak status`"
     ));
 }
 
 impl Followed {
-    /// A run of this cluster.
+    /// Creates a follower for the named run.
     #[must_use]
     pub fn new(client: Client, called: Called) -> Self {
         Self {
@@ -78,10 +79,10 @@ impl Followed {
         }
     }
 
-    /// Tells what happens until it is over, the time is, or somebody interrupts.
+    /// Prints events until the run finishes, the timeout expires, or the user interrupts.
     ///
     /// # Errors
-    /// When it cannot be seen any more.
+    /// Fails if the run can no longer be read.
     pub async fn end(
         &self,
         timeout: Option<Duration>,
@@ -97,9 +98,9 @@ impl Followed {
             ended = self.told(out) => return ended,
             () = late => {
                 let timeout = timeout.unwrap_or_default();
-                (format!("is not over after {}", format_duration(timeout)), LATE)
+                (format!("did not finish within {}", format_duration(timeout)), LATE)
             }
-            Ok(()) = tokio::signal::ctrl_c() => ("is not waited for any more".to_owned(), INTERRUPTED),
+            Ok(()) = tokio::signal::ctrl_c() => ("is no longer being followed".to_owned(), INTERRUPTED),
         };
         goes_on(&self.called, &why);
         Ok(Outcome::Ended(code))
@@ -124,23 +125,28 @@ impl Followed {
             }
             written.inspect_err(|_| {
                 bar.finish_and_clear();
-                goes_on(&self.called, "has nobody left who reads of it");
+                goes_on(
+                    &self.called,
+                    "cannot be followed because writing the output failed",
+                );
             })?;
             bar.set_message(progress(&run, now));
             tokio::time::sleep(LOOK).await;
         }
     }
 
-    /// The run as it is now. An API server that is away for a moment ends no wait.
+    /// Gets the run, retrying so that a short API server outage does not end the wait.
     async fn look(&self) -> anyhow::Result<ExperimentRun> {
         let begun = Instant::now();
         loop {
             match ask(self.runs.get_opt(&self.called.name)).await {
                 Ok(Some(run)) => return Ok(run),
-                Ok(None) => bail!("{} is gone: somebody has deleted it", self.called),
+                Ok(None) => bail!("{} was deleted", self.called),
                 Err(error) if has_status(&error, &[401, 403]) || begun.elapsed() > PATIENCE => {
                     let run = &self.called;
-                    return Err(error.context(format!("{run} goes on, and cannot be seen")));
+                    return Err(
+                        error.context(format!("failed to get run {run}; the run continues"))
+                    );
                 }
                 Err(_) => tokio::time::sleep(LOOK).await,
             }
@@ -148,7 +154,7 @@ impl Followed {
     }
 }
 
-/// A line on a terminal's standard error that tells how far it is.
+/// Creates the progress spinner, which is drawn on stderr if that is a terminal.
 fn bar() -> ProgressBar {
     let bar = ProgressBar::new_spinner();
     if let Ok(style) = ProgressStyle::with_template("{spinner} {wide_msg}") {
@@ -158,17 +164,18 @@ fn bar() -> ProgressBar {
     bar
 }
 
-/// What was told of a run so far.
+/// Prints each event of a run once.
 #[derive(Default)]
 struct Diary {
-    /// Until when.
+    /// Time of the last event printed.
     told: Option<Timestamp>,
-    /// What was seen last, where there is no terminal that shows it.
+    /// Last observation, used to avoid repeats when there is no terminal to show it.
     seen: String,
 }
 
 impl Diary {
-    /// Writes what has happened since, and with `all` also what is seen that nothing came of yet.
+    /// Writes the new events. If `with_observations` is set, also writes the current observation
+    /// when it has changed.
     fn write(
         &mut self,
         run: &ExperimentRun,
@@ -206,7 +213,7 @@ fn word(word: impl Debug) -> String {
     format!("{word:?}")
 }
 
-/// What has happened, and with the end of a phase how long that took.
+/// Returns the timeline. An event that ends a phase comes with the duration of that phase.
 fn happened<'s>(
     run: &ExperimentRun,
     status: &'s ExperimentRunStatus,
@@ -226,7 +233,7 @@ fn happened<'s>(
     each.collect()
 }
 
-/// How far a run is, in a line of which nothing is an order to the terminal.
+/// Formats the progress of a run as one line, with control characters escaped.
 fn progress(run: &ExperimentRun, now: Timestamp) -> String {
     let status = run.status.clone().unwrap_or_default();
     let made = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
@@ -237,7 +244,8 @@ fn progress(run: &ExperimentRun, now: Timestamp) -> String {
     on_one_line(&format!("{} for {took}{colon}{seen}", word(status.phase)))
 }
 
-/// What was seen at the last look, of what the phase waits for; empty where that is nothing that anybody could see.
+/// Describes the last observation of whatever the current phase waits for. Empty if the phase has
+/// nothing to observe.
 fn seen(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
     match status.phase {
         PhaseWord::Pending => approval(run),
@@ -249,15 +257,14 @@ fn seen(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
         PhaseWord::Active => status.watch.as_ref().map_or_else(String::new, watched),
         PhaseWord::Reverting => {
             let stuck = status.revert.as_ref().and_then(|it| it.stuck_since);
-            let stuck = stuck.map(|_| "the fault does not end, somebody has to look");
+            let stuck =
+                stuck.map(|_| "the fault has not been reverted and needs manual intervention");
             stuck.unwrap_or_default().to_owned()
         }
         PhaseWord::Verifying => {
             let recovery = status.recovery.as_ref();
             match recovery.map(|it| (it.first_good, it.missing.join("; "))) {
-                Some((Some(_), _)) => {
-                    "everything is as it should be, and has to stay so".to_owned()
-                }
+                Some((Some(_), _)) => "healthy; waiting for it to stay healthy".to_owned(),
                 Some((None, missing)) => missing,
                 None => String::new(),
             }
@@ -268,13 +275,13 @@ fn seen(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
     }
 }
 
-/// That somebody has to agree, where it waits for that.
+/// Returns a hint if the run is waiting for approval, or else an empty string.
 fn approval(run: &ExperimentRun) -> String {
     let frozen = run.spec.frozen.as_ref();
     let required = frozen.is_some_and(|it| it.approval == ApprovalWord::Required);
     if required && run.spec.approved_by.is_none() {
         let run = Called::from_object(run);
-        format!("it waits for somebody who agrees: `firebreak approve {run}`")
+        format!("waiting for approval: `firebreak approve {run}`")
     } else {
         String::new()
     }
@@ -286,7 +293,9 @@ fn checks(checks: &[CheckStatus]) -> String {
     let count = checks.iter().filter(good).count();
     match open {
         Some(open) => format!("{}: {}", open.name, open.seen),
-        None if count > 0 => format!("{count} of {count} checks hold, and have to for a while"),
+        None if count > 0 => {
+            format!("{count} of {count} checks passed; waiting for them to stay stable")
+        }
         None => String::new(),
     }
 }
@@ -299,7 +308,7 @@ fn watched(watch: &WatchStatus) -> String {
     parts.join("; ")
 }
 
-/// How a run ended, in a line.
+/// Formats the outcome of a run as one line.
 fn ended(status: &ExperimentRunStatus) -> String {
     let reason = status.reason.as_deref().unwrap_or_default();
     let message = status.message.as_deref().unwrap_or_default();
@@ -322,7 +331,7 @@ mod tests {
         "2026-10-01T10:00:50Z".parse().unwrap()
     }
 
-    /// A run to which somebody has to agree, as it was made fifty seconds ago.
+    /// Returns a run that requires approval and was created 50 seconds ago.
     fn run(status: &Value) -> ExperimentRun {
         let frozen = json!({"hypothesis": "it holds", "approval": "Required", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "pg"}});
@@ -332,7 +341,7 @@ mod tests {
         serde_json::from_value(run).unwrap()
     }
 
-    /// One that has been in a phase for twenty seconds, and says this besides.
+    /// Returns a run that has been in `phase` for 20 seconds, with additional status fields.
     fn since(phase: &str, said: &Value) -> ExperimentRun {
         let mut status = said.clone();
         status["phase"] = json!(phase);
@@ -344,7 +353,7 @@ mod tests {
         json!({"name": name, "result": result, "seen": seen, "at": "2026-10-01T10:00:40Z"})
     }
 
-    /// A phase, what a run says in it, and the line that tells how far it is.
+    /// Phase, status fields and the expected progress line.
     #[rustfmt::skip]
     const LINES: [(&str, &str, &str); 7] = [
         ("BackingUp", r#"{"backup": {"name": "drill-1"}}"#, "BackingUp for 20s: backup drill-1"),
@@ -355,18 +364,18 @@ mod tests {
             "Active for 20s: hit pg-1; NoWritableMember: no ready member is the primary"),
         ("Reverting", r#"{"revert": {"reason": "UserAbort", "requestedAt": "2026-10-01T10:00:30Z",
             "stuckSince": "2026-10-01T10:00:40Z"}}"#,
-            "Reverting for 20s: the fault does not end, somebody has to look"),
+            "Reverting for 20s: the fault has not been reverted and needs manual intervention"),
         ("Verifying", r#"{"recovery": {"clockStart": "2026-10-01T10:00:30Z", "deadline": "2026-10-01T10:02:30Z",
             "missing": ["NotReady: 2 of 3 members are ready", "Busy: a backup"]}}"#,
             "Verifying for 20s: NotReady: 2 of 3 members are ready; Busy: a backup"),
         ("Verifying", r#"{"recovery": {"clockStart": "2026-10-01T10:00:30Z", "deadline": "2026-10-01T10:02:30Z",
             "firstGood": "2026-10-01T10:00:40Z"}}"#,
-            "Verifying for 20s: everything is as it should be, and has to stay so"),
+            "Verifying for 20s: healthy; waiting for it to stay healthy"),
     ];
 
     #[test]
     fn a_line_tells_how_far_it_is_and_what_it_waits_for() {
-        let agrees = "it waits for somebody who agrees: `firebreak approve db/drill-1`";
+        let agrees = "waiting for approval: `firebreak approve db/drill-1`";
         assert_eq!(
             progress(&run(&Value::Null), now()),
             format!("Pending for 50s: {agrees}")
@@ -375,12 +384,12 @@ mod tests {
             let said = serde_json::from_str(said).unwrap();
             assert_eq!(progress(&since(phase, &said), now()), line);
         }
-        let mut checks = vec![looks("Busy", "Good", "nothing keeps it busy")];
+        let mut checks = vec![looks("Busy", "Good", "no operation in progress")];
         let line = |checks: &[Value]| {
             let run = since("Preflight", &json!({"checks": checks}));
             progress(&run, now())
         };
-        let hold = "Preflight for 20s: 1 of 1 checks hold, and have to for a while";
+        let hold = "Preflight for 20s: 1 of 1 checks passed; waiting for them to stay stable";
         assert_eq!(line(&checks), hold);
         checks.push(looks("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
         assert_eq!(

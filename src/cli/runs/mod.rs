@@ -1,5 +1,5 @@
-//! `firebreak run`, `stop` and `approve`: runs of sanctioned experiments, on a cluster that carries them out. The
-//! commands only write down what is wanted; the leader of the cluster does it.
+//! `firebreak run`, `stop` and `approve`: control the runs of sanctioned experiments. These
+//! commands only write the desired state. The leader in the cluster acts on it.
 
 pub mod follow;
 
@@ -25,25 +25,26 @@ use crate::run::spec::{ExperimentRun, SanctionedExperiment};
 use crate::run::state::STOP_REASON;
 use follow::Followed;
 
-/// The emergency stop that `stop --all` makes.
+/// Name of the EmergencyStop that `stop --all` creates.
 const ALL: &str = "stop-all";
 
 /// Arguments of `run`.
 #[derive(Debug, Clone, Args)]
 pub struct Running {
-    /// The SanctionedExperiment: NAME or NAMESPACE/NAME
+    /// SanctionedExperiment to run, as NAME or NAMESPACE/NAME
     experiment: String,
-    /// Its namespace; else that of the context in the kubeconfig
+    /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
     #[arg(short, long)]
     namespace: Option<String>,
-    /// Wait until the run is over, and tell what happens. Exit 0: passed, 1: failed, 2: aborted, 3: inconclusive,
-    /// 4: skipped, 5: error, 6: not over within --timeout. A dry run that would have gone on is 0
+    /// Wait for the run to finish and print its progress. Exit codes: 0 passed, 1 failed, 2
+    /// aborted, 3 inconclusive, 4 skipped, 5 error, 6 not finished within --timeout. A dry run that
+    /// would have proceeded exits with 0
     #[arg(long)]
     wait: bool,
-    /// How long to wait, such as 30m; the run goes on after that
+    /// Maximum time to wait, such as 30m. The run continues after the timeout
     #[arg(long, value_name = "DURATION", requires = "wait", value_parser = parse_duration)]
     timeout: Option<Duration>,
-    /// Check everything and choose the targets, and inject nothing
+    /// Run all checks and choose the targets, but inject no faults
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
@@ -53,15 +54,16 @@ pub struct Running {
 /// Arguments of `stop`.
 #[derive(Debug, Clone, Args)]
 pub struct Stopping {
-    /// The run: NAME or NAMESPACE/NAME. Without it and without --all, the runs that can be stopped are listed
+    /// Run to stop, as NAME or NAMESPACE/NAME. If omitted and --all is not set, lists the runs that
+    /// can be stopped
     run: Option<String>,
-    /// Its namespace; else that of the context in the kubeconfig
+    /// Namespace of the run. Defaults to the namespace of the kubeconfig context
     #[arg(short, long)]
     namespace: Option<String>,
-    /// End every run, and let none start until the EmergencyStop that this creates is deleted
+    /// Create an EmergencyStop that stops all runs and blocks new ones until it is deleted
     #[arg(long, conflicts_with_all = ["run", "namespace"])]
     all: bool,
-    /// Why; whoever finds it stopped can read this
+    /// Reason for stopping, recorded for other users to see
     #[arg(long, default_value = "")]
     reason: String,
     #[command(flatten)]
@@ -71,12 +73,12 @@ pub struct Stopping {
 /// Arguments of `approve`.
 #[derive(Debug, Clone, Args)]
 pub struct Approving {
-    /// The run: NAME or NAMESPACE/NAME
+    /// Run to approve, as NAME or NAMESPACE/NAME
     run: String,
-    /// Its namespace; else that of the context in the kubeconfig
+    /// Namespace of the run. Defaults to the namespace of the kubeconfig context
     #[arg(short, long)]
     namespace: Option<String>,
-    /// Who approves it; without this, the user that the API server takes you for
+    /// Name of the approver. Defaults to your user name as reported by the API server
     #[arg(long)]
     by: Option<String>,
     #[command(flatten)]
@@ -84,15 +86,16 @@ pub struct Approving {
 }
 
 impl Running {
-    /// Makes a run, and waits for it where that is asked for.
+    /// Creates a run and, with `--wait`, waits for it to finish.
     ///
     /// # Errors
-    /// When it cannot be made. Who waits gets an exit code of runs in place of an error.
+    /// Fails if the run cannot be created. With `--wait`, errors are mapped to a run exit code
+    /// instead.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let ended = self.live.told(async |client| {
             let run = self.make(&client).await?;
-            let told = writeln!(out, "{run} is made").and_then(|()| out.flush());
-            told.inspect_err(|_| follow::goes_on(&run, "is made"))?;
+            let told = writeln!(out, "{run} created").and_then(|()| out.flush());
+            told.inspect_err(|_| follow::goes_on(&run, "was created"))?;
             if self.wait {
                 Followed::new(client, run).end(self.timeout, out).await
             } else {
@@ -115,7 +118,8 @@ impl Running {
             let known = known.iter().map(Called::from_object);
             return Err(wanted.missing("SanctionedExperiment", known));
         }
-        // Those of ticks count minutes, so that no name is that of one of them.
+        // Scheduled runs are suffixed with minutes, so a suffix in seconds cannot collide with
+        // them.
         let name = format!("{}-{}", wanted.name, Timestamp::now().as_second());
         let spec = ExperimentRunSpec {
             experiment: wanted.name,
@@ -130,16 +134,16 @@ impl Running {
             name,
         };
         match made {
-            // Whoever tries again would have two.
+            // Warn the user, because a retry could create a second run.
             Err(error) if is_unanswered(&error) => Err(error.context(format!(
-                "{called} may be made all the same: `firebreak status` tells whether it is"
+                "{called} may have been created despite the error; check with `firebreak status`"
             ))),
             made => made.map(|_| called),
         }
     }
 }
 
-/// Changes a run by what is wanted of it, and tells what it is then.
+/// Applies a merge patch to a run and returns the updated run.
 async fn change(client: &Client, run: &Called, wanted: Value) -> anyhow::Result<ExperimentRun> {
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &run.namespace);
     let patch = Patch::Merge(wanted);
@@ -151,7 +155,7 @@ async fn change(client: &Client, run: &Called, wanted: Value) -> anyhow::Result<
     Err(run.missing("run", open(client, &run.namespace).await?))
 }
 
-/// The runs that are not over, as far as they may be seen.
+/// Lists the unfinished runs that the user can see.
 async fn open(client: &Client, namespace: &str) -> anyhow::Result<Vec<Called>> {
     let known: Vec<ExperimentRun> = all(client, namespace).await?;
     let open = known.iter().filter(|it| !is_over(it));
@@ -164,10 +168,10 @@ fn is_over(run: &ExperimentRun) -> bool {
 }
 
 impl Stopping {
-    /// Ends a run, or all of them.
+    /// Stops one run or all runs.
     ///
     /// # Errors
-    /// When that cannot be written down.
+    /// Fails if the request cannot be written to the cluster.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.told(async |client| {
             match &self.run {
@@ -175,9 +179,9 @@ impl Stopping {
                     let run = Called::read(run, self.namespace.as_deref(), &client)?;
                     let changed = change(&client, &run, self.abort()).await?;
                     let told = if is_over(&changed) {
-                        "was over before"
+                        "has already finished"
                     } else {
-                        "is being ended"
+                        "is stopping"
                     };
                     writeln!(out, "{run} {told}")?;
                 }
@@ -188,7 +192,7 @@ impl Stopping {
         })
     }
 
-    /// That a run is to end, with the reason where there is one.
+    /// Builds the merge patch that aborts a run, including the reason if one was given.
     fn abort(&self) -> Value {
         let mut wanted = json!({"spec": {"abort": true}});
         if !self.reason.is_empty() {
@@ -197,16 +201,16 @@ impl Stopping {
         wanted
     }
 
-    /// Refuses to end what nobody has named, and tells what could be.
+    /// Returns the error for `stop` without a run name, listing the runs that could be stopped.
     async fn unnamed(&self, client: &Client) -> anyhow::Result<()> {
         let usual = client.default_namespace();
         let open = open(client, self.namespace.as_deref().unwrap_or(usual)).await?;
         let open: Vec<String> = open.iter().map(ToString::to_string).collect();
         let open = match open.as_slice() {
             [] => String::new(),
-            open => format!("; not over: {}", open.join(", ")),
+            open => format!("; unfinished runs: {}", open.join(", ")),
         };
-        bail!("nothing is named, expected a run, or --all to end everything{open}")
+        bail!("specify a run, or --all to stop all runs{open}")
     }
 
     async fn everything(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<()> {
@@ -215,18 +219,20 @@ impl Stopping {
         if !self.stop(&stops, &name).await? {
             name = format!("{ALL}-{}", Timestamp::now().as_second());
             if !self.stop(&stops, &name).await? {
-                bail!("EmergencyStop {name} ends a part alone, expected one of everything");
+                bail!(
+                    "failed to stop all runs: EmergencyStop {name} already exists and may not cover all of them"
+                );
             }
         }
         writeln!(
             out,
-            "everything is being ended, and nothing starts until `kubectl delete emergencystop {name}`"
+            "stopping all runs; new runs are blocked until you run `kubectl delete emergencystop {name}`"
         )?;
         Ok(())
     }
 
-    /// Makes an emergency stop of this name, and tells whether everything is stopped by it: one that somebody else
-    /// has made may have a scope, or be on its way out.
+    /// Creates the EmergencyStop `name` and returns whether it stops all runs. An existing one with
+    /// that name may have a scope or be terminating.
     async fn stop(&self, stops: &Api<EmergencyStop>, name: &str) -> anyhow::Result<bool> {
         let spec = EmergencyStopSpec {
             reason: self.reason.clone(),
@@ -240,7 +246,8 @@ impl Stopping {
         if !has_status(&error, &[409]) {
             return Err(uninstalled(error));
         }
-        // People have the right to list them. Who may make one, and not see what is there, makes another.
+        // Use list, because that is the RBAC permission that users have. If the user may create but
+        // not list, the caller creates another EmergencyStop.
         let called = ListParams::default().fields(&format!("metadata.name={name}"));
         let Ok(there) = ask(stops.list(&called)).await else {
             return Ok(false);
@@ -253,10 +260,10 @@ impl Stopping {
 }
 
 impl Approving {
-    /// Agrees to a run.
+    /// Approves a run.
     ///
     /// # Errors
-    /// When that cannot be written down, or nobody can tell who agrees.
+    /// Fails if the run cannot be patched, or the approver cannot be determined.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.told(async |client| {
             let run = Called::read(&self.run, self.namespace.as_deref(), &client)?;
@@ -267,21 +274,21 @@ impl Approving {
             let wanted = json!({"spec": {"approvedBy": by}});
             let changed = change(&client, &run, wanted).await?;
             if is_over(&changed) {
-                bail!("{run} is over, and waits for nobody");
+                bail!("{run} has already finished and cannot be approved");
             }
-            writeln!(out, "{run} is approved by {by}")?;
+            writeln!(out, "{run} approved by {by}")?;
             Ok(Outcome::Fine)
         })
     }
 }
 
-/// Who the API server takes us for.
+/// Returns the current user name from a SelfSubjectReview.
 async fn whoami(client: Client) -> anyhow::Result<String> {
     let reviews: Api<SelfSubjectReview> = Api::all(client);
     let asked = SelfSubjectReview::default();
     let review = ask(reviews.create(&PostParams::default(), &asked)).await;
-    let review = review.context("nobody can tell who you are, expected --by")?;
+    let review = review.context("failed to determine your user name; specify --by")?;
     let user = review.status.and_then(|it| it.user_info);
     let name = user.and_then(|it| it.username);
-    name.context("nobody can tell who you are, expected --by")
+    name.context("failed to determine your user name; specify --by")
 }

@@ -1,4 +1,4 @@
-//! `firebreak status`: what is stopped, and how far runs of sanctioned experiments are.
+//! `firebreak status`: shows emergency stops and the progress of experiment runs.
 
 pub mod table;
 
@@ -20,25 +20,24 @@ use crate::run::spec::status::{OutcomeWord, PhaseWord};
 use crate::run::spec::{EmergencyStop, ExperimentRun};
 use table::{Screen, Table};
 
-/// The kind of what stops runs.
 const STOP: &str = "EmergencyStop";
 
-/// How often it is looked while it is watched.
+/// Interval between polls with `--watch`.
 const LOOK: Duration = Duration::from_secs(1);
 
 /// Arguments of `status`.
 #[derive(Debug, Clone, Args)]
 pub struct Telling {
-    /// Only runs of this namespace
+    /// Show only the runs in this namespace
     #[arg(short, long)]
     namespace: Option<String>,
-    /// Runs of every namespace, as without --namespace
+    /// Show runs in all namespaces. This is the default without --namespace
     #[arg(short = 'A', long)]
     all_namespaces: bool,
-    /// Keep looking, and show what changes
+    /// Watch for changes
     #[arg(short, long)]
     watch: bool,
-    /// How it is written
+    /// Output format
     #[arg(
         long,
         short = 'o',
@@ -51,17 +50,17 @@ pub struct Telling {
     live: Live,
 }
 
-/// What `status --format json` writes.
+/// Output of `status --format json`.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StatusReport {
-    /// Version of this shape.
+    /// Schema version.
     pub version: &'static str,
-    /// The kinds that whoever asks may not list, so that nobody can tell here what there is of them.
+    /// Kinds that the user is forbidden to list. The report says nothing about their objects.
     pub unseen: Vec<&'static str>,
-    /// What stops runs, by name.
+    /// EmergencyStops, sorted by name.
     pub emergency_stops: Vec<StopRow>,
-    /// The runs: those that are not over first, and of each the newest first.
+    /// Runs, unfinished ones first, then newest first.
     pub runs: Vec<RunRow>,
 }
 
@@ -69,52 +68,52 @@ pub struct StatusReport {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StopRow {
-    /// Its name.
+    /// Name of the EmergencyStop.
     pub name: String,
-    /// Why, in the words of whoever made it.
+    /// Reason given by its creator.
     pub reason: String,
-    /// Whether it stops everything, and not only what is in its scope.
+    /// True if it has no scope and so stops all runs.
     pub everything: bool,
-    /// How many runs are being ended by it.
+    /// Number of runs that it is stopping.
     pub stopping: u32,
-    /// How many were.
+    /// Number of runs that it has stopped.
     pub stopped: u32,
 }
 
-/// A run.
+/// An ExperimentRun.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RunRow {
-    /// Its namespace.
+    /// Namespace of the run.
     pub namespace: String,
-    /// Its name.
+    /// Name of the run.
     pub name: String,
-    /// The SanctionedExperiment that it is of, in the same namespace.
+    /// Name of its SanctionedExperiment, in the same namespace.
     pub experiment: String,
-    /// Whether it only tries, and injects nothing.
+    /// True for a dry run, which injects no faults.
     pub dry_run: bool,
-    /// Where it is.
+    /// Current phase.
     pub phase: PhaseWord,
-    /// How it ended.
+    /// Outcome of the run.
     pub outcome: Option<OutcomeWord>,
-    /// Why, for machines.
+    /// Machine-readable reason for the outcome.
     pub reason: Option<String>,
-    /// Why, for people.
+    /// Human-readable explanation of the outcome.
     pub message: Option<String>,
-    /// The pods that it may hit, `namespace/name`.
+    /// Pods that the run may hit, as `namespace/name`.
     pub targets: Vec<String>,
-    /// How long recovery took.
+    /// Time that recovery took.
     pub recovery: Option<Seconds>,
-    /// When it was made.
+    /// Creation time.
     pub created: Option<Timestamp>,
 }
 
-/// Between which two numbers of seconds something took.
+/// Bounds of a duration, in seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Seconds {
-    /// At least.
+    /// Lower bound.
     pub low: u64,
-    /// At most.
+    /// Upper bound.
     pub high: u64,
 }
 
@@ -158,16 +157,17 @@ impl From<&ExperimentRun> for RunRow {
 }
 
 impl Telling {
-    /// Tells how far everything is.
+    /// Prints the status.
     ///
     /// # Errors
-    /// When it cannot be read. Who watches goes on through what fails later.
+    /// Fails if the status cannot be read. With `--watch`, failed polls after the first are
+    /// reported and retried.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.told(async |client| {
             let first = self.look(&client, true).await?;
             let whole = first.unseen.is_empty();
             if !whole {
-                say("EmergencyStops may not be listed: whether anything is stopped is not known");
+                say("listing EmergencyStops is forbidden, so active stops cannot be shown");
             }
             if self.watch {
                 self.follow(&client, first, out).await?;
@@ -182,7 +182,8 @@ impl Telling {
         })
     }
 
-    /// What there is. Where a part will do, who may not list EmergencyStops sees the runs all the same.
+    /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
+    /// still gets the runs.
     async fn look(&self, client: &Client, partly: bool) -> anyhow::Result<StatusReport> {
         let stops: Api<EmergencyStop> = Api::all(client.clone());
         let only = self.namespace.as_ref().filter(|_| !self.all_namespaces);
@@ -217,14 +218,16 @@ impl Telling {
         Ok(())
     }
 
-    /// Tells what changes, until somebody ends it: on a terminal in place of what was there, elsewhere line by line.
+    /// Prints changes until interrupted. Redraws in place on a terminal, and appends lines
+    /// otherwise.
     async fn follow(
         &self,
         client: &Client,
         first: StatusReport,
         out: &mut dyn Write,
     ) -> anyhow::Result<()> {
-        // What was seen before and is not any more is told as what fails.
+        // If EmergencyStops could be listed at first, losing that permission later is reported as
+        // an error.
         let partly = !first.unseen.is_empty();
         let screen = Screen::new().filter(|_| self.format == Format::Text);
         let mut table = Table::default();
@@ -247,8 +250,8 @@ impl Telling {
                     before = Some(now);
                 }
                 (Ok(_), None) => {}
-                (Err(error), Some(screen)) => screen.show(&format!("{error:#}; trying again\n")),
-                (Err(error), None) => say(&format!("{error:#}; trying again")),
+                (Err(error), Some(screen)) => screen.show(&format!("{error:#}; retrying\n")),
+                (Err(error), None) => say(&format!("{error:#}; retrying")),
             }
             tokio::time::sleep(LOOK).await;
             now = self.look(client, partly).await;

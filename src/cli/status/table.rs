@@ -1,5 +1,5 @@
-//! How far runs are, as a table for people: whole, as lines that are added where something changed, or on a terminal
-//! in place of what stood there.
+//! Renders run status as a table: in full, as appended lines for changed rows, or redrawn in place
+//! on a terminal.
 
 use std::fmt::{Debug, Write as _};
 use std::time::Duration;
@@ -13,7 +13,7 @@ use super::{RunRow, StatusReport, StopRow};
 use crate::cli::lookup::elapsed;
 use crate::cli::style::Paint;
 
-/// The columns. The age is the last, so that what changes all the time moves nothing.
+/// Column headers. AGE is last, so that its changing width does not move the other columns.
 const HEAD: [&str; 8] = [
     "NAMESPACE/NAME",
     "EXPERIMENT",
@@ -24,28 +24,28 @@ const HEAD: [&str; 8] = [
     "RECOVERY",
     "AGE",
 ];
-/// Where the outcome stands.
+/// Index of the OUTCOME column.
 const OUTCOME: usize = 3;
-/// How many targets are named.
+/// Maximum number of targets listed by name.
 const NAMED: usize = 3;
 
 /// The text of each column of a row.
 type Cells = [String; HEAD.len()];
 
-/// A table that grows: its columns are as wide as what they have held so far.
+/// A table that rows are appended to. Each column is as wide as its widest cell so far.
 #[derive(Debug, Default)]
 pub struct Table {
     widths: [usize; HEAD.len()],
 }
 
 impl Table {
-    /// Everything, with what stops first.
+    /// Renders the full report, with emergency stops first.
     #[must_use]
     pub fn whole(report: &StatusReport, now: Timestamp) -> String {
         Self::default().news(None, report, now)
     }
 
-    /// What is not as it was before. The first time that is everything, below a head.
+    /// Renders what changed since `before`. On the first call, that is the header and all rows.
     pub fn news(
         &mut self,
         before: Option<&StatusReport>,
@@ -57,7 +57,7 @@ impl Table {
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !known(row)).collect();
         let cells: Vec<Cells> = rows.iter().map(|row| cells(row, now)).collect();
         if report.runs.is_empty() && before.is_none() {
-            text.push_str("no experiment has been run\n");
+            text.push_str("no experiment runs found\n");
         }
         let first = !rows.is_empty() && self.widths == [0; HEAD.len()];
         let head = first.then(|| HEAD.map(str::to_owned));
@@ -89,7 +89,7 @@ impl Table {
     }
 }
 
-/// What stops runs and was not told before, and what does not any more.
+/// Renders the emergency stops that are new, changed or deleted.
 fn stops(before: Option<&StatusReport>, report: &StatusReport) -> String {
     let mut text = String::new();
     let known = |stop: &&StopRow| before.is_some_and(|it| it.emergency_stops.contains(stop));
@@ -99,7 +99,7 @@ fn stops(before: Option<&StatusReport>, report: &StatusReport) -> String {
     let there = |name: &str| report.emergency_stops.iter().any(|it| it.name == name);
     let gone = before.iter().flat_map(|it| &it.emergency_stops);
     for stop in gone.filter(|stop| !there(&stop.name)) {
-        let _ = writeln!(text, "EmergencyStop {} is gone", stop.name);
+        let _ = writeln!(text, "EmergencyStop {} was deleted", stop.name);
     }
     text
 }
@@ -112,14 +112,14 @@ fn stopping(stop: &StopRow) -> String {
         format!(": {reason}")
     };
     let scope = if stop.everything {
-        "nothing starts"
+        "new runs are blocked"
     } else {
-        "nothing in its scope starts"
+        "new runs in its scope are blocked"
     };
     let (ending, ended) = (stop.stopping, stop.stopped);
     format!(
-        "EMERGENCY STOP {name}{why}\n  \
-         {scope} until `kubectl delete emergencystop {name}`; runs being ended: {ending}, ended: {ended}"
+        "EMERGENCY STOP {name}{why}\n  {scope} until you run `kubectl delete emergencystop \
+         {name}`; runs stopping: {ending}, stopped: {ended}"
     )
 }
 
@@ -141,7 +141,7 @@ fn word(word: impl Debug) -> String {
     format!("{word:?}")
 }
 
-/// The names of the first targets, and how many more there are.
+/// Formats the names of the first targets and the count of the rest.
 fn targets(all: &[String]) -> Option<String> {
     let names = all.iter().take(NAMED);
     let names = names.map(|it| it.rsplit('/').next().unwrap_or_default());
@@ -154,7 +154,7 @@ fn targets(all: &[String]) -> Option<String> {
     }
 }
 
-/// An age as kubectl writes it: in its largest unit, once it has two of it.
+/// Formats an age like kubectl, in the largest unit that fits at least twice.
 fn age(age: Duration) -> String {
     let seconds = age.as_secs();
     let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
@@ -165,11 +165,11 @@ fn age(age: Duration) -> String {
     )
 }
 
-/// A terminal on which a text takes the place of the one before.
+/// A terminal area that is redrawn in place.
 pub struct Screen(ProgressBar);
 
 impl Screen {
-    /// The terminal that the output goes to; nothing where it goes elsewhere.
+    /// Returns `None` if stdout is not a terminal.
     #[must_use]
     pub fn new() -> Option<Self> {
         let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::stdout());
@@ -177,7 +177,7 @@ impl Screen {
         (!bar.is_hidden()).then_some(Self(bar))
     }
 
-    /// Shows a text.
+    /// Replaces the displayed text.
     pub fn show(&self, text: &str) {
         let plain = anstream::AutoStream::choice(&std::io::stdout()) == ColorChoice::Never;
         let text = text.trim_end();
@@ -251,13 +251,13 @@ mod tests {
         assert_eq!(
             plain(&Table::whole(&seen, now())),
             "EMERGENCY STOP incident: a fire\n\
-             \x20 nothing starts until `kubectl delete emergencystop incident`; runs being ended: 1, ended: 2\n\
+             \x20 new runs are blocked until you run `kubectl delete emergencystop incident`; runs stopping: 1, stopped: 2\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
         let nothing = Table::whole(&report(Vec::new(), Vec::new()), now());
-        assert_eq!(nothing, "no experiment has been run\n");
+        assert_eq!(nothing, "no experiment runs found\n");
     }
 
     #[test]
