@@ -136,7 +136,7 @@ fn another_member_that_takes_over_the_writes_is_told_with_how_long_that_took() {
     let leads = Event {
         phase: PhaseWord::Active,
         after: seconds(10),
-        what: "pg-2 leads".to_owned(),
+        what: "pg-2 becomes primary".to_owned(),
     };
     let took = took(&[leads]).expect("the primary changed");
     assert!((10.0..=16.0).contains(&took), "{took}");

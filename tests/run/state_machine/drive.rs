@@ -106,33 +106,33 @@ pub(crate) fn happen(world: &mut World, what: &str) {
 /// Applies an event that affects the database. Returns whether it was recognized.
 fn to_the_database(world: &mut World, words: &[&str]) -> bool {
     match words {
-        ["busy"] => world.busy = true,
-        ["idle"] => world.busy = false,
-        ["unhealthy"] => world.unhealthy = true,
+        ["operator", "busy"] => world.busy = true,
+        ["operator", "idle"] => world.busy = false,
+        ["database", "unhealthy"] => world.unhealthy = true,
         ["replicas", "lag"] => world.lag = Some(seconds(60)),
         ["another", "node", "fails"] => world.failing = true,
-        ["another", "node", "returns"] => world.failing = false,
+        ["another", "node", "recovers"] => world.failing = false,
         ["rows", "lost"] => world.lost = true,
         ["rows", "found"] => world.lost = false,
-        ["somebody", "changes", "it", "back"] => world.change_back(),
+        ["change", "reverted", "externally"] => world.change_back(),
         ["spec", "changed"] => world.generation += 1,
         ["backup", "fails"] => world.breaks_backup = true,
-        ["backup", "of", "yesterday"] => world.backup = Some(world.now - seconds(100_000)),
-        ["backup", "of", "today"] => world.backup = Some(world.now - seconds(10_000)),
-        ["backup", "of", "tomorrow"] => world.backup = Some(world.now + seconds(100_000)),
-        ["nobody", "tells", "who", "leads"] => world.untold = true,
-        ["somebody", "tells", "who", "leads"] => world.untold = false,
-        ["members", "return", "in", time] => world.returns = time_of(time),
+        ["backup", "from", "yesterday"] => world.backup = Some(world.now - seconds(100_000)),
+        ["backup", "from", "today"] => world.backup = Some(world.now - seconds(10_000)),
+        ["backup", "from", "tomorrow"] => world.backup = Some(world.now + seconds(100_000)),
+        ["primary", "unknown"] => world.untold = true,
+        ["primary", "known"] => world.untold = false,
+        ["members", "recover", "in", time] => world.returns = time_of(time),
         [name, "dies"] => world.replace(index(name)),
-        [name, "is", "taken", "away"] => world.away = Some(index(name)),
-        [name, "leads"] => {
+        [name, "is", "removed"] => world.away = Some(index(name)),
+        [name, "becomes", "primary"] => {
             let leads = index(name);
             for (at, member) in world.members.iter_mut().enumerate() {
                 member.primary = at == leads;
             }
         }
-        [name, "writes", "too"] => world.members[index(name)].primary = true,
-        [name, "writes", "no", "more"] => world.members[index(name)].primary = false,
+        [name, "also", "primary"] => world.members[index(name)].primary = true,
+        [name, "demoted"] => world.members[index(name)].primary = false,
         _ => return false,
     }
     true
@@ -149,7 +149,7 @@ fn to_the_run(world: &mut World, words: &[&str]) -> bool {
         ["experiment", "unreadable"] => {
             world.run.unreadable = Some("spec.new: unknown field `new`".to_owned());
         }
-        ["late"] => world.now += seconds(301),
+        ["starting", "deadline", "missed"] => world.now += seconds(301),
         ["backups", "at", "most", "a", "day", "old"] => {
             world.run.plan.max_age = Some(seconds(86_400));
         }
@@ -158,22 +158,22 @@ fn to_the_run(world: &mut World, words: &[&str]) -> bool {
             world.run.status.since = None;
             world.version += 1;
         }
-        ["status", "set", "back"] => {
+        ["status", "phase", "rewound"] => {
             world.run.status.phase = PhaseWord::Preflight;
             world.version += 1;
             world.phases.clear();
         }
-        ["status", "set", "forward"] => {
+        ["status", "phase", "advanced"] => {
             world.run.status.phase = PhaseWord::Verifying;
             world.version += 1;
         }
-        ["lag", "matters"] => world.run.plan.lag_matters = true,
+        ["lag", "check", "required"] => world.run.plan.lag_matters = true,
         ["object", "deleted"] => world.lose_object(),
-        ["object", "gone"] => world.remove_object(),
-        ["object", "over"] => world.end_object(),
+        ["object", "removed"] => world.remove_object(),
+        ["object", "finished"] => world.end_object(),
         ["object", "paused"] => world.pause_object(true),
         ["object", "resumed"] => world.pause_object(false),
-        ["object", "loses", "its", "marks"] => world.unmark_object(),
+        ["object", "fence", "removed"] => world.unmark_object(),
         ["name", "taken"] => world.take_name(),
         _ => return false,
     }
@@ -185,28 +185,28 @@ fn to_the_run(world: &mut World, words: &[&str]) -> bool {
 fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
     match words {
         ["tool", how] => world.tool = tool(how),
-        ["tool", "begins", "again"] => world.again = true,
-        ["stop"] => world.stopped = true,
-        ["release"] => world.stopped = false,
+        ["tool", "injects", "again"] => world.again = true,
+        ["emergency", "stop"] => world.stopped = true,
+        ["emergency", "stop", "released"] => world.stopped = false,
         ["blackout"] => close(world, false),
         ["halting", "blackout"] => close(world, true),
-        ["blind"] => world.blind = true,
-        ["sight"] => world.blind = false,
-        ["object", "hidden"] => world.hidden = true,
-        ["object", "shown"] => world.hidden = false,
+        ["API", "server", "unavailable"] => world.blind = true,
+        ["API", "server", "available"] => world.blind = false,
+        ["object", "unreadable"] => world.hidden = true,
+        ["object", "readable"] => world.hidden = false,
         ["probe", "bad"] => world.probe = ResultWord::Bad,
         ["probe", "good"] => world.probe = ResultWord::Good,
         ["probe", "waiting"] => world.probe = ResultWord::Waiting,
-        ["probe", "silent"] => world.probe = ResultWord::Unknown,
-        ["others", "hold", "it"] => world.refuses = true,
+        ["probe", "unknown"] => world.probe = ResultWord::Unknown,
+        ["reservation", "conflict"] => world.refuses = true,
         ["guard", "denies"] => refuse(world, "Denied", "too many pods"),
-        ["guard", "away"] => refuse(world, "GuardUnavailable", "no response"),
-        ["guard", "answers"] => world.refused = None,
-        ["ledgers", "silent"] => world.silent = true,
-        ["ledgers", "answer"] => world.silent = false,
-        ["nothing", "can", "be", "made"] => world.makes_nothing = true,
+        ["guard", "unavailable"] => refuse(world, "GuardUnavailable", "no response"),
+        ["guard", "available"] => world.refused = None,
+        ["ledgers", "unavailable"] => world.silent = true,
+        ["ledgers", "available"] => world.silent = false,
+        ["API", "writes", "rejected"] => world.makes_nothing = true,
         ["policies", "changed"] => world.forbidden = true,
-        ["refused", reason] => refuse(world, reason, "simulated"),
+        ["rejected", reason] => refuse(world, reason, "simulated"),
         ["check", name, result] => {
             let result = serde_json::from_value((*result).into()).unwrap();
             world.check = ((*name).to_owned(), result);
@@ -221,9 +221,14 @@ fn to_those_it_needs(world: &mut World, words: &[&str]) -> bool {
 }
 
 fn tool(how: &str) -> Tool {
-    let mut all = Tool::ALL.into_iter();
-    let found = all.find(|it| format!("{it:?}").to_lowercase() == how);
-    found.unwrap_or_else(|| panic!("unknown tool behaviour {how:?}"))
+    match how {
+        "healthy" => Tool::Good,
+        "unavailable" => Tool::Away,
+        "misreports" => Tool::Lies,
+        "ignores-stop" => Tool::Deaf,
+        "fails" => Tool::Fails,
+        _ => panic!("unknown tool behaviour {how:?}"),
+    }
 }
 
 fn time_of(text: &str) -> Duration {

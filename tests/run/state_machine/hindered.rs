@@ -51,7 +51,7 @@ fn a_database_that_has_to_be_healthy_for_an_hour_is_hurt_after_that() {
     let plan = &mut world.run.plan;
     (plan.stable_before, plan.preflight) = (seconds(3_600), seconds(3_720));
     // The probe has no result yet at the first observation.
-    happen(&mut world, "probe silent");
+    happen(&mut world, "probe unknown");
     let answers = Event {
         phase: PhaseWord::Preflight,
         after: seconds(1),
@@ -107,7 +107,7 @@ fn a_fault_that_somebody_pauses_has_not_passed_and_is_ended_again_when_it_goes_o
 #[test]
 fn a_database_whose_data_is_not_safe_is_stopped_beside_everything_else() {
     let events = [
-        (PhaseWord::Active, 10, "stop"),
+        (PhaseWord::Active, 10, "emergency stop"),
         (PhaseWord::Verifying, 0, "rows lost"),
     ];
     let world = run(Fault::Failure, BackupWord::Never, &events);
@@ -133,8 +133,8 @@ fn whoever_takes_over_a_closed_run_stops_its_database_before_letting_it_go() {
 #[test]
 fn a_database_may_be_busy_for_a_moment_after_the_backup_of_the_run() {
     let events = [
-        (PhaseWord::Reserving, 0, "busy"),
-        (PhaseWord::Reserving, 5, "idle"),
+        (PhaseWord::Reserving, 0, "operator busy"),
+        (PhaseWord::Reserving, 5, "operator idle"),
     ];
     let world = run(Fault::Kill, BackupWord::Always, &events);
     let passed = (Some(OutcomeWord::Passed), "Recovered");
@@ -146,11 +146,11 @@ fn a_database_may_be_busy_for_a_moment_after_the_backup_of_the_run() {
 
 #[test]
 fn people_are_told_of_a_chaos_object_that_does_not_go() {
-    let away = [(PhaseWord::Closing, 0, "tool away")];
+    let away = [(PhaseWord::Closing, 0, "tool unavailable")];
     let mut world = run(Fault::Failure, BackupWord::Never, &away);
     assert_eq!(world.run.status.phase, PhaseWord::Closing);
     assert!(is_told(&world, "CleanupStuck"), "{}", told(&world));
-    happen(&mut world, "tool good");
+    happen(&mut world, "tool healthy");
     drive(&mut world, &[], Crash::Never);
     assert_eq!(world.run.status.phase, PhaseWord::Closed);
 }
@@ -159,7 +159,7 @@ fn people_are_told_of_a_chaos_object_that_does_not_go() {
 fn a_fault_is_ended_before_anybody_is_told_of_it() {
     let events = [
         (PhaseWord::Active, 10, "rows lost"),
-        (PhaseWord::Active, 10, "tool away"),
+        (PhaseWord::Active, 10, "tool unavailable"),
     ];
     let world = run(Fault::Failure, BackupWord::Never, &events);
     assert_eq!(world.run.status.phase, PhaseWord::Reverting);

@@ -264,7 +264,7 @@ fn a_fault_is_ended_also_where_somebody_writes_that_it_is_over() {
         let edited = Event {
             phase: PhaseWord::Active,
             after: seconds(0),
-            what: "status set forward".to_owned(),
+            what: "status phase advanced".to_owned(),
         };
         drive(&mut world, &[edited], Crash::Never);
         let name = format!("{fault:?}: {}", told(&world));

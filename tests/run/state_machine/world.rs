@@ -105,7 +105,7 @@ impl Fault {
     }
 }
 
-/// Behaviour of the chaos tool. Scenarios refer to the variants by their lower-case names.
+/// Behaviour of the chaos tool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tool {
     /// Works correctly.
