@@ -1,4 +1,4 @@
-//! A run that somebody ends, in whichever phase it is.
+//! Tests that a user can abort a run in any phase.
 
 use std::thread;
 
@@ -12,17 +12,18 @@ use crate::tool_failures::{failure, lasting, spec};
 
 const SKIPPED: (&str, &str) = ("Skipped", "UserAbort");
 const ABORTED: (&str, &str) = ("Aborted", "UserAbort");
-/// What is being ended already is not ended by that.
+/// Result of a run that was already past its fault: an abort does not change the outcome.
 const PASSED: (&str, &str) = ("Passed", "Recovered");
 
-/// A phase, what keeps a run of this name in it, and how one ends that is ended there.
+/// A phase, a function from the run's name to a spec that holds the run in that phase, and the
+/// expected outcome and reason of an abort there.
 type Row = (
     &'static str,
     fn(&str) -> Value,
     (&'static str, &'static str),
 );
 
-/// Nothing keeps a run in `Reserving`, `Reverting` or `Closing`; a second is what all of them take.
+/// No spec can hold a run in `Reserving`, `Reverting` or `Closing`, which together take a second.
 const PHASES: [Row; 6] = [
     (
         "Pending",
@@ -88,7 +89,8 @@ fn ended_in(runs: &Runs<'_>, (phase, held, ended): Row) {
     runs.bed().all_ready(PLACE, &name, PODS);
 }
 
-/// Only databases have backups, and nobody makes this one.
+/// Uses a database, because only databases have backups. Nothing completes the backup, so the run
+/// stays in `BackingUp`.
 fn ended_while_it_backs_up(runs: &Runs<'_>) {
     let name = "ended-backing-up";
     let _operator = with_storage(runs, name);

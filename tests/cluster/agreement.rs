@@ -1,4 +1,4 @@
-//! One judge: what a user sees of `kubectl apply` is what `firebreak check` says of the same file.
+//! Tests that `kubectl apply` and `firebreak check` give the same verdict for the same file.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -18,7 +18,8 @@ use serde_json::Value;
 use crate::harness::webhook::patient;
 use crate::harness::{Bed, firebreak};
 
-/// What the API server refuses before it asks anybody, where the definitions are the real ones.
+/// Examples that the API server rejects before calling any webhook if the real CRDs are installed,
+/// each with its error.
 const REFUSED: [(&str, &str); 3] = [
     (
         "examples/cnpg-proposal/cnpg-primary-failure.yaml",
@@ -34,7 +35,7 @@ const REFUSED: [(&str, &str); 3] = [
     ),
 ];
 
-/// The guard of the example cluster, at the instant at which that was recorded.
+/// Returns a webhook for the example cluster, with its clock fixed at the time of the recording.
 pub(crate) fn example_guard() -> Guard {
     let world: Vec<Object> = examples::world()
         .unwrap()
@@ -52,7 +53,8 @@ pub(crate) fn example_guard() -> Guard {
     Guard::new(Arc::new(view), Arc::new(examples::now))
 }
 
-/// What the command line says of every example, by file: the decision, and each reason with its sentence.
+/// Runs `firebreak check` on all examples. Returns, by file, the decision and the reason and
+/// message of each violation.
 fn command_line() -> BTreeMap<String, (String, Vec<String>)> {
     let output = Command::new(firebreak())
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -97,7 +99,7 @@ pub(crate) fn every_example_gets_the_same_verdict_from_the_api_server(bed: &Bed)
     places
         .filter(|it| it.is("", "Namespace"))
         .for_each(|it| bed.namespace(&it.reference().name));
-    // That of the experiment of the playground.
+    // The namespace of the playground's experiment.
     bed.namespace("experiments");
     let guard = bed.stand_in(example_guard());
     let _registered = bed.register(
@@ -115,7 +117,7 @@ pub(crate) fn every_example_gets_the_same_verdict_from_the_api_server(bed: &Bed)
     assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// How the answer to `kubectl create` differs from what the command line said.
+/// Describes how the result of `kubectl create` differs from the CLI's verdict, if it does.
 fn differs(bed: &Bed, file: &str, decision: &str, told: &[String]) -> Option<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let create = ["create", "--dry-run=server", "-f", path.to_str().unwrap()];
@@ -128,7 +130,12 @@ fn differs(bed: &Bed, file: &str, decision: &str, told: &[String]) -> Option<Str
     let silent = |line: &&String| denied && !ended.err.contains(*line);
     let silent: Vec<&String> = told.iter().filter(silent).collect();
     let agrees = denied == (decision == "Deny") && silent.is_empty();
-    (!agrees).then(|| format!("{file}: {decision}, not told: {silent:?}\n{}", ended.told()))
+    (!agrees).then(|| {
+        format!(
+            "{file}: {decision}, missing from the denial: {silent:?}\n{}",
+            ended.told()
+        )
+    })
 }
 
 fn text(value: &Value) -> String {

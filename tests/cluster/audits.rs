@@ -1,5 +1,5 @@
-//! What stands in the cluster, judged again: reports come, change and go, in either API of reports, with the rights
-//! that are shipped.
+//! Tests audits of existing objects: reports are created, updated and deleted in both report APIs,
+//! using the shipped RBAC rules.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::harness::{Bed, stays, until, within};
 use crate::rbac::unused;
 use crate::support::guarded::{Guarded, LONG, PLACE, chaos};
 
-/// A definition of reports: what both APIs have in common, and what they insist on.
+/// Returns a report CRD with the fields that both APIs share and require.
 fn definition(dialect: &Dialect, (kind, plural): (&str, &str), scope: &str) -> Value {
     let (text, number) = (json!({"type": "string"}), json!({"type": "integer"}));
     let one_of = |words: &[&str]| json!({"type": "string", "enum": words});
@@ -45,7 +45,7 @@ fn definition(dialect: &Dialect, (kind, plural): (&str, &str), scope: &str) -> V
     })
 }
 
-/// Chaos that stands in no namespace.
+/// Returns a cluster-scoped chaos object.
 fn blade() -> Value {
     let matcher = |name: &str, value: &str| json!({"name": name, "value": [value]});
     json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade", "metadata": {"name": "beside"},
@@ -54,7 +54,7 @@ fn blade() -> Value {
             matcher("evict-count", "1"), matcher("timeout", "300")]}]}})
 }
 
-/// The reports on both objects, in this API.
+/// Lists the reports on the two test objects in one report API.
 fn reports(bed: &Bed, dialect: &Dialect) -> Vec<Value> {
     let of = dialect.api_version();
     let lists = dialect.kinds.iter();
@@ -67,9 +67,9 @@ fn reports(bed: &Bed, dialect: &Dialect) -> Vec<Value> {
     all.filter(ours).collect()
 }
 
-/// Waits until there are as many reports, each of which ends so.
+/// Waits until there are exactly `count` reports, all with the given result.
 fn end(bed: &Bed, dialect: &Dialect, (count, word): (usize, &str)) -> Vec<Value> {
-    let what = format!("{count} reports of {} that {word}", dialect.group);
+    let what = format!("{count} reports of {} with result {word}", dialect.group);
     within(LONG, &what, || {
         let found = reports(bed, dialect);
         let ends = |it: &Value| it["results"][0]["result"] == word && it["summary"][word] == 1;
@@ -81,13 +81,13 @@ fn end(bed: &Bed, dialect: &Dialect, (count, word): (usize, &str)) -> Vec<Value>
     })
 }
 
-/// Has the policy protect this namespace, and keep as many pods healthy.
+/// Patches the policy to protect the given namespace, with `healthy` as its `minHealthy`.
 fn protect(bed: &Bed, place: &str, healthy: usize) {
     let selector = json!({"matchLabels": {"kubernetes.io/metadata.name": place}});
     let spec = json!({"protects": {"namespaces": selector}, "limits": {"minHealthy": healthy}});
     let path = "/apis/firebreak.dev/v1alpha1/blastradiuspolicies/guarded";
     let patch = json!({"spec": spec});
-    until("the policy is changed", || {
+    until("the policy is patched", || {
         bed.request(("PATCH", path), Some(&patch))
     });
 }
@@ -96,9 +96,9 @@ fn reported(bed: &Bed, dialect: &Dialect) {
     let scopes = ["Namespaced", "Cluster"];
     let kinds = dialect.kinds.into_iter().zip(scopes);
     bed.apply_all(kinds.map(|(kind, scope)| definition(dialect, kind, scope)));
-    // What was there before is given back a moment after it is gone, and counts until then.
+    // Reservations of deleted objects are released after a short delay, and count until then.
     let create = |object: &Value| {
-        until("it is admitted", || {
+        until("the object is admitted", || {
             let create = bed.kubectl(&["create", "-f", "-"]);
             let ended = create.input(object.to_string()).run();
             if ended.code == Some(0) {
@@ -140,7 +140,7 @@ fn reported(bed: &Bed, dialect: &Dialect) {
     for name in ["PodChaos guarded/stands", "ChaosBlade beside"] {
         assert!(out.contains(&format!("{name} is denied")), "{out}{err}");
     }
-    // Where no policy has a say nothing is said.
+    // Objects that no policy applies to get no report.
     protect(bed, "elsewhere", 3);
     end(bed, dialect, (0, "fail"));
     protect(bed, PLACE, 3);

@@ -1,4 +1,4 @@
-//! What backups need around databases, and the webhook that gives them, in the admission chain.
+//! Fixtures for the backup tests: the objects that backups depend on, and the mutating webhook.
 
 use std::time::Duration;
 
@@ -10,13 +10,13 @@ use crate::harness::replicas::{Replicas, Settings};
 use crate::harness::webhook::{Registered, patient};
 use crate::harness::{Bed, within};
 
-/// The namespace of the databases.
+/// Namespace of the databases.
 pub(crate) const PLACE: &str = "backups";
 
-/// How long it may take until the webhook answers as the cluster is.
+/// Timeout for the webhook's responses to reflect the cluster state.
 pub(crate) const LONG: Duration = Duration::from_mins(5);
 
-/// The annotation that says what was added.
+/// Annotation that records which fields were injected.
 pub(crate) const ADDED: &str = "firebreak.dev/backup-injected";
 
 const DEFAULTS: &str = r#"
@@ -67,8 +67,8 @@ spec:
   storage: {s3: {bucket: binlogs, prefix: mariadb, endpoint: "minio:9000"}}
 "#;
 
-/// A database of each kind as short as its operator takes it, without backups: kind, version of its API,
-/// and what it says.
+/// A minimal database of each kind that its operator accepts, without backups: kind, API version
+/// and spec.
 #[rustfmt::skip]
 const BARE: &[(&str, &str, &str)] = &[
     ("PerconaXtraDBCluster", "pxc.percona.com/v1", r#"{crVersion: 1.19.0, pxc: {size: 3,
@@ -90,21 +90,21 @@ const BARE: &[(&str, &str, &str)] = &[
         storage: {size: 1Gi}}"#),
 ];
 
-/// A database of this kind without backups.
+/// Returns a database of the given kind without backups.
 pub(crate) fn bare(kind: &str, name: &str) -> Value {
     let found = BARE.iter().find(|(it, ..)| *it == kind);
-    let (kind, version, spec) = found.expect("a kind");
+    let (kind, version, spec) = found.expect("the kind is supported");
     let spec = firebreak::yaml::read(spec, firebreak::yaml::LARGEST).remove(0);
     json!({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": PLACE},
-        "spec": spec.expect("ours").value})
+        "spec": spec.expect("the spec is valid YAML").value})
 }
 
-/// A database of Percona XtraDB without backups.
+/// Returns a PerconaXtraDBCluster without backups.
 pub(crate) fn xtradb(name: &str) -> Value {
     bare("PerconaXtraDBCluster", name)
 }
 
-/// The webhook that gives backups, behind a balancer, and all that it needs.
+/// The mutating webhook behind a load balancer, with everything that backups depend on.
 pub(crate) struct Given<'a> {
     pub(crate) bed: &'a Bed,
     pub(crate) guards: Replicas,
@@ -115,10 +115,10 @@ impl<'a> Given<'a> {
     pub(crate) fn start(bed: &'a Bed) -> Self {
         bed.define_kinds();
         let balancer = Balancer::new(Vec::new());
-        // A database that is stored while nobody has answered yet has no backups.
+        // A database that is stored before the webhook responds would get no backups.
         let mut files = patient("webhooks.yaml");
         files.extend(patient("backups.yaml"));
-        // The guard itself tells both configurations of its authority.
+        // firebreak writes its CA into both webhook configurations itself.
         let registered = bed.register(files, balancer.port(), None);
         let given = Self {
             bed,
@@ -129,31 +129,31 @@ impl<'a> Given<'a> {
         given
     }
 
-    /// A database as it would be stored.
+    /// Creates a database in a dry run and returns it as it would be stored.
     pub(crate) fn tried(&self, object: &Value) -> Value {
         tried(self.bed, object)
     }
 }
 
-/// A database as it would be stored.
+/// Creates a database in a dry run and returns it as it would be stored.
 fn tried(bed: &Bed, object: &Value) -> Value {
     let create = ["create", "--dry-run=server", "-f", "-", "-o", "json"];
     let ended = bed.kubectl(&create).input(object.to_string()).run();
     serde_json::from_str(&ended.out).unwrap_or_else(|_| json!(ended.told()))
 }
 
-/// Makes what backups need, and waits until databases are given them.
+/// Creates the objects that backups depend on, and waits until the webhook injects backups.
 pub(crate) fn prepare(bed: &Bed) {
     bed.namespace(PLACE);
     bed.apply(AROUND);
-    within(LONG, "the defaults are accepted", || {
+    within(LONG, "the BackupDefaults are accepted", || {
         let apply = ["apply", "--server-side", "-f", "-"];
         let ended = bed.kubectl(&apply).input(DEFAULTS).run();
         let accepted = ended.code == Some(0);
         if accepted { Ok(()) } else { Err(ended.told()) }
     });
-    within(LONG, "databases are given backups", || {
-        // Whoever changes the defaults has their storage probed anew.
+    within(LONG, "the webhook injects backups", || {
+        // Every change to the BackupDefaults triggers a new storage probe.
         is_reached(bed);
         let tried = [xtradb("dry"), bare("Cluster", "dry")].map(|it| tried(bed, &it));
         let given = |it: &Value| it["metadata"]["annotations"][ADDED].is_string();
@@ -165,7 +165,7 @@ pub(crate) fn prepare(bed: &Bed) {
     });
 }
 
-/// Says what a probe of the storage would.
+/// Sets the `StorageReachable` condition, as a successful storage probe would.
 fn is_reached(bed: &Bed) {
     let get = ["get", "backupdefaults", "every"];
     let defaults = bed.kubectl(&get).json();
@@ -199,7 +199,7 @@ impl Drop for Given<'_> {
     }
 }
 
-/// The path of the databases of a kind.
+/// Returns the API path of the collection that a database belongs to.
 pub(crate) fn path(object: &Object, plural: &str) -> String {
     let api = object.reference().api_version();
     format!("/apis/{api}/namespaces/{PLACE}/{plural}")

@@ -1,4 +1,5 @@
-//! The objects that make backups beside databases, and what is said of databases without.
+//! Tests the backup objects that firebreak creates for databases, and how it reports databases
+//! without backups.
 
 use serde_json::{Value, json};
 
@@ -13,7 +14,7 @@ fn create(bed: &Bed, object: &Value) {
     create.input(object.to_string()).succeeds();
 }
 
-/// The names of the objects of a kind, sorted.
+/// Returns the sorted names of the objects of a kind.
 fn names(bed: &Bed, kind: &str) -> Vec<String> {
     let list = bed.kubectl(&["get", kind, "--namespace", PLACE]).json();
     let items = list["items"].as_array().unwrap().iter();
@@ -43,7 +44,7 @@ pub(crate) fn objects_that_make_backups_come_and_go_and_what_others_wrote_stays(
         "spec": {"schedule": "0 0 3 * * *", "cluster": {"name": "c2"}, "method": "plugin",
             "pluginConfiguration": {"name": "barman-cloud.cloudnative-pg.io"}}});
     create(bed, &own);
-    // Its author schedules its backups, those of the other are scheduled here.
+    // c2 has a user's ScheduledBackup, so firebreak creates one for c1 only.
     create(bed, &bare("Cluster", "c2"));
     create(bed, &bare("Cluster", "c1"));
     there_are(bed, SCHEDULED, &["by-hand", "c1-fb-daily"]);
@@ -54,7 +55,7 @@ pub(crate) fn objects_that_make_backups_come_and_go_and_what_others_wrote_stays(
     assert_eq!(made["metadata"]["ownerReferences"][0]["name"], "c1");
     let labels = json!({"app.kubernetes.io/managed-by": "firebreak"});
     assert_eq!(made["metadata"]["labels"], labels);
-    // What somebody has changed stays; the rest goes with the wish.
+    // After opting out, an object that a user has edited stays and the others are deleted.
     let edit = json!({"spec": {"schedule": {"cron": "0 5 * * *"}}}).to_string();
     let place = format!("--namespace={PLACE}");
     let patch = ["patch", PHYSICAL, "m1-fb-daily", &place, "--type=merge"];
@@ -69,7 +70,7 @@ pub(crate) fn objects_that_make_backups_come_and_go_and_what_others_wrote_stays(
     }
     there_are(bed, PHYSICAL, &["m1-fb-daily"]);
     there_are(bed, SCHEDULED, &["by-hand"]);
-    // What is left goes with its database.
+    // The remaining object is deleted with its database.
     bed.kubectl(&["delete", "mariadbs.k8s.mariadb.com", "m1", &place])
         .succeeds();
     there_are(bed, PHYSICAL, &[]);
@@ -87,11 +88,11 @@ pub(crate) fn what_has_no_backups_is_said(bed: &Bed) {
     left["spec"]["pxc"]["image"] = json!("registry.example.com/pxc@sha256:0");
     create(bed, &left);
     let status = || bed.kubectl(&["get", "backupdefaults", "every"]).json()["status"].clone();
-    until("the status tells them apart", || {
+    until("the status counts both databases as injected", || {
         let status = status();
         let names = status["unprotected"].as_array().into_iter().flatten();
         let names: Vec<&Value> = names.map(|it| &it["name"]).collect();
-        // For any image there is one that makes backups of it here.
+        // These BackupDefaults have a backup image for any database image.
         let told = status["injected"] == 2 && names.is_empty();
         if told {
             Ok(())
@@ -108,7 +109,7 @@ pub(crate) fn what_has_no_backups_is_said(bed: &Bed) {
     let again = "firebreak.dev/backup-defaults-";
     bed.kubectl(&["annotate", kind, "without", again, &place])
         .succeeds();
-    until("the one without is named", || {
+    until("the status lists the unprotected database", || {
         let status = status();
         let names = status["unprotected"].as_array().into_iter().flatten();
         let names: Vec<&Value> = names.map(|it| &it["name"]).collect();
@@ -124,7 +125,7 @@ pub(crate) fn what_has_no_backups_is_said(bed: &Bed) {
         "firebreak_backup_injections_total{kind=\"PerconaXtraDBCluster\",outcome=\"Injected\"} 2",
         "firebreak_leader 1",
     ];
-    until("the metrics tell the same", || {
+    until("the metrics match the status", || {
         let page = given.guards.each[0].probe("/metrics")?;
         let is_missing = |line: &&&str| page.lines().all(|it| it != **line);
         let missing = lines.iter().find(is_missing);

@@ -1,4 +1,5 @@
-//! Backups by default on a real API server: what the webhook adds is what is stored, and is added once.
+//! Tests backup defaults on a real API server: the injected fields are stored, and are injected
+//! only once.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -21,8 +22,8 @@ use crate::backup_dependencies::{ADDED, Given, PLACE, bare, path, xtradb};
 use crate::harness::balancer::Mode;
 use crate::harness::{Bed, ask, until};
 
-/// The kind of each operator, its folders among the foreign files, and a definition of it that is not the
-/// newest.
+/// For each operator: its kind, its directories in the upstream files, and optionally an older CRD
+/// to test with.
 const OPERATORS: [(&str, &[&str], Option<&str>); 10] = [
     (
         "PerconaXtraDBCluster",
@@ -57,7 +58,7 @@ fn upstream() -> Option<PathBuf> {
     folder.is_dir().then_some(folder)
 }
 
-/// The databases of a kind in a folder of samples, each under a name of its own.
+/// Reads the databases of a kind from a directory of samples, and gives each a unique name.
 fn samples(folder: &Path, kind: DatabaseKind) -> Vec<Object> {
     let mut paths: Vec<PathBuf> = fs::read_dir(folder)
         .unwrap()
@@ -74,7 +75,8 @@ fn samples(folder: &Path, kind: DatabaseKind) -> Vec<Object> {
     of_kind.enumerate().map(named).collect()
 }
 
-/// A sample in our namespace, in a version that is served. Nobody here would do what a finalizer waits for.
+/// Moves a sample to the test namespace and to a served version. Removes its finalizers, because no
+/// operator runs here to handle them.
 fn named(sample: &Object, at: usize, kind: DatabaseKind) -> Object {
     let mut value = sample.value().clone();
     if !kind.versions.contains(&sample.reference().version.as_str()) {
@@ -88,18 +90,18 @@ fn named(sample: &Object, at: usize, kind: DatabaseKind) -> Object {
     Object::new(value).unwrap()
 }
 
-/// What became of the samples of an operator.
+/// Results for the samples of one operator.
 #[derive(Default)]
 struct Told {
     samples: usize,
-    /// Those that the API server takes as they are written.
+    /// Number of samples that the API server accepts without injection.
     valid: usize,
     accepted: usize,
     injected: usize,
     pruned: usize,
     once: usize,
     wrong: Vec<String>,
-    /// Why samples are refused as they are.
+    /// Errors for the samples that are rejected even without injection.
     invalid: Vec<String>,
 }
 
@@ -135,7 +137,7 @@ impl Told {
             (Ok(_), Err(why)) => {
                 self.valid += 1;
                 let name = sample.reference();
-                return self.wrong.push(format!("{name} is refused: {why}"));
+                return self.wrong.push(format!("{name} was rejected: {why}"));
             }
             (Err(_), Ok(stored)) => (Value::Null, stored),
         };
@@ -149,34 +151,38 @@ impl Told {
         assert!(gone.is_ok(), "{gone:?}");
     }
 
-    /// That all of the patch is stored, to the last field, and that what is stored gets no other.
+    /// Checks that every field of the patch is stored, and that the stored object gets no second
+    /// patch.
     async fn keeps(&mut self, asked: &Asked, sample: &Object, stored: &Value) {
         let name = &sample.reference().name;
         let patch = asked.injection(sample.value()).await.patch;
         let noted = stored["metadata"]["annotations"][ADDED].is_string();
         if patch.is_empty() == noted {
-            self.wrong.push(format!("{name}: noted {noted}: {patch:?}"));
+            self.wrong.push(format!(
+                "{name}: annotated is {noted}, but the patch is {patch:?}"
+            ));
         }
         for (path, value) in additions(&patch).filter(|(path, _)| path.starts_with("/spec")) {
             if !stored.pointer(&path).is_some_and(|it| holds(it, value)) {
                 self.pruned += 1;
                 self.wrong
-                    .push(format!("{name}: of {path} something is pruned"));
+                    .push(format!("{name}: part of {path} was pruned"));
             }
         }
         let second = asked.injection(stored).await.patch;
         if !second.is_empty() {
             self.wrong
-                .push(format!("{name}: a second patch: {second:?}"));
+                .push(format!("{name}: got a second patch: {second:?}"));
         }
     }
 
-    /// That what was noted is stored, and that nothing but it is.
+    /// Checks that injection changes only the fields that the annotation lists.
     fn compare(&mut self, alone: &Value, stored: &Value) {
         let name = &stored["metadata"]["name"];
         let Some(note) = stored["metadata"]["annotations"][ADDED].as_str() else {
             if !alone.is_null() && alone["spec"] != stored["spec"] {
-                self.wrong.push(format!("{name}: changed without a note"));
+                self.wrong
+                    .push(format!("{name}: changed without the annotation"));
             }
             return;
         };
@@ -192,12 +198,13 @@ impl Told {
             remove(&mut before, pointer.trim_start_matches("/spec"));
         }
         if !alone.is_null() && hollow(before) != hollow(without) {
-            self.wrong
-                .push(format!("{name}: more was changed than is noted"));
+            self.wrong.push(format!(
+                "{name}: changed fields that the annotation does not list"
+            ));
         }
     }
 
-    /// That applying it again, as it is stored or as its author has it, changes nothing.
+    /// Checks that writing the object again, as stored or as in the sample, changes nothing.
     async fn again(&mut self, client: &Client, (own, sample): (&str, &Object), stored: &Value) {
         let mut version = stored["metadata"]["resourceVersion"].clone();
         let mut same = true;
@@ -216,12 +223,13 @@ impl Told {
             self.once += 1;
         } else {
             self.wrong
-                .push(format!("{own}: another when it is written again"));
+                .push(format!("{own}: changed when it was written again"));
         }
     }
 }
 
-/// Whether a value has all that another has; defaults of the definition may have come to it.
+/// Whether `value` contains all of `expected`. It may contain more, because CRD defaults are
+/// applied.
 fn holds(value: &Value, wanted: &Value) -> bool {
     match (value, wanted) {
         (Value::Object(value), Value::Object(wanted)) => wanted
@@ -235,7 +243,7 @@ fn holds(value: &Value, wanted: &Value) -> bool {
     }
 }
 
-/// Who tells what would be added, by the same definitions.
+/// Computes the expected patch in process, from the same CRDs as the webhook.
 struct Asked {
     client: Client,
     injector: Injector,
@@ -266,7 +274,7 @@ impl Asked {
     }
 }
 
-/// Removes what stands at a pointer.
+/// Removes the field at a JSON pointer.
 fn remove(value: &mut Value, pointer: &str) {
     let Some((above, key)) = pointer.rsplit_once('/') else {
         return;
@@ -277,7 +285,7 @@ fn remove(value: &mut Value, pointer: &str) {
     }
 }
 
-/// A value without empty maps, which parents of what was added leave.
+/// Removes empty maps recursively. Removing an injected field can leave its parents empty.
 fn hollow(value: Value) -> Value {
     match value {
         Value::Object(map) => {
@@ -299,7 +307,7 @@ pub(crate) fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once(
     let given = Given::start(bed);
     let asked = Asked::new(bed);
     let mut table = String::from(
-        "kind | definition | samples | valid alone | accepted | injected | pruned | once\n",
+        "kind | CRD | samples | valid alone | accepted | injected | pruned | idempotent\n",
     );
     let mut wrong = BTreeMap::new();
     for (kind, folders, definition) in OPERATORS {
@@ -312,7 +320,7 @@ pub(crate) fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once(
         let mut told = Told::default();
         let folders = folders.iter().map(|it| upstream.join(it).join("samples"));
         let all: Vec<Object> = folders.flat_map(|it| samples(&it, row)).collect();
-        assert!(!all.is_empty(), "{kind}: no sample");
+        assert!(!all.is_empty(), "{kind}: no samples");
         let own = [bare(kind, "bare")];
         let own = own.map(|value| Object::new(value).unwrap());
         for sample in all.iter().chain(&own) {
@@ -323,7 +331,7 @@ pub(crate) fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once(
         }
         let _ = writeln!(table, "{}", told.row(kind, definition.unwrap_or("newest")));
         for why in &told.invalid {
-            let _ = writeln!(table, "    refused without us too: {why:.200}");
+            let _ = writeln!(table, "    also rejected without injection: {why:.200}");
         }
         if !told.wrong.is_empty() {
             wrong.insert((kind, definition), told.wrong);
@@ -334,7 +342,7 @@ pub(crate) fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once(
     drop(given);
 }
 
-/// Puts the definitions of a file into force. The API server goes by them a moment later.
+/// Applies the CRDs in a file, and waits until the API server uses them.
 fn defines(bed: &Bed, file: &Path, client: &Client) {
     let apply = [
         "apply",
@@ -353,7 +361,7 @@ fn defines(bed: &Bed, file: &Path, client: &Client) {
             "retention": {"type": "count", "count": 1, "deleteFromStorage": true}}]});
     let path =
         format!("/apis/pxc.percona.com/v1/namespaces/{PLACE}/perconaxtradbclusters?dryRun=All");
-    until("the definition is in force", || {
+    until("the CRD is in effect", || {
         let answer = bed.wait(ask(client, ("POST", &path), Some(&object)))?;
         let has = !answer["spec"]["backup"]["schedule"][0]["retention"].is_null();
         if has == newest {
@@ -364,7 +372,7 @@ fn defines(bed: &Bed, file: &Path, client: &Client) {
     });
 }
 
-/// Whether a database of this name was stored, and with backups.
+/// Whether the stored database with this name has injected backups.
 fn is_given(bed: &Bed, name: &str) -> bool {
     let get = ["get", "perconaxtradbcluster", name, "--namespace", PLACE];
     let stored = bed.kubectl(&get).json();
@@ -403,7 +411,7 @@ pub(crate) fn a_database_is_created_while_nobody_answers_unless_that_was_chosen(
     balancer.set_mode(Mode::Refuse);
     choose("timeoutSeconds", json!(30));
     choose("failurePolicy", json!("Fail"));
-    until("it is refused as was chosen", || {
+    until("failurePolicy Fail rejects the database", || {
         let ended = create("closed");
         let refused = ended.err.contains("create.database.firebreak.dev");
         if refused {
@@ -422,7 +430,7 @@ pub(crate) fn a_database_is_created_while_nobody_answers_unless_that_was_chosen(
     forget(bed);
 }
 
-/// Removes every database of Percona XtraDB.
+/// Deletes all PerconaXtraDBClusters.
 fn forget(bed: &Bed) {
     let delete = [
         "delete",
@@ -445,7 +453,7 @@ pub(crate) fn a_dry_run_leaves_nothing(bed: &Bed) {
     let account = crate::harness::audit::ACCOUNT;
     let written = asked.iter().skip(before);
     let written = written.filter(|it| it.by == account && it.writes());
-    // Its Lease goes on being renewed, and what is said of the defaults kept.
+    // The leader keeps renewing its Lease and updating the status of the BackupDefaults.
     let others = ["leases", "backupdefaults/status"];
     let written = written.filter(|it| !others.contains(&it.resource.as_str()));
     let written: Vec<String> = written

@@ -1,4 +1,4 @@
-//! What the test bed itself promises.
+//! Tests of the test cluster itself.
 
 use std::collections::BTreeMap;
 
@@ -66,7 +66,7 @@ pub(crate) fn a_recorded_cluster_stays_as_it_was(bed: &Bed) {
     bed.load(&example_world());
     let recorded = pods(&example_world());
     assert!(recorded.len() > 40, "only {} pods", recorded.len());
-    until("the controllers leave the pods as they are", || {
+    until("the controllers leave the pods unchanged", || {
         let now = bed.kubectl(&["get", "pods", "--all-namespaces"]).json();
         let now = pods(now["items"].as_array().unwrap());
         if now == recorded {
@@ -86,7 +86,7 @@ pub(crate) fn a_recorded_cluster_stays_as_it_was(bed: &Bed) {
     bed.forget_world(&example_world());
 }
 
-/// Namespace and name of each pod, and whether it is ready.
+/// Maps the namespace and name of each pod to its readiness.
 fn pods(objects: &[Value]) -> BTreeMap<String, bool> {
     let pods = objects.iter().filter(|object| object["kind"] == "Pod");
     let row = |pod: &Value| {
@@ -123,7 +123,7 @@ pub(crate) fn stand_ins_are_named_as_the_real_kinds(_: &Bed) {
             let name = format!("{plural}.{}", family.group);
             let spec = real
                 .get(&name)
-                .unwrap_or_else(|| panic!("{name} is not real"));
+                .unwrap_or_else(|| panic!("{name} is not an upstream CRD"));
             let versions = spec["versions"].as_array().unwrap();
             let version = versions.iter().find(|it| it["name"] == family.version);
             let status = &version.unwrap()["subresources"]["status"];

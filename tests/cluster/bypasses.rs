@@ -1,5 +1,5 @@
-//! Ways around the guard, one a row: each is denied or passes as it should, by the real API server with
-//! the registration that is shipped.
+//! Table of attempts to bypass the validating webhook. Each runs against a real API server with the
+//! shipped webhook configuration, and must be denied or admitted as listed.
 
 use serde_json::{Value, json};
 
@@ -10,24 +10,24 @@ use crate::harness::webhook::patient;
 const PLACE: &str = "chaos-testing";
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
 
-/// What becomes of an attempt.
+/// Expected result of an attempt.
 enum Expected {
-    /// The guard denies it, for this reason among others.
+    /// The webhook denies the request, and the denial contains this string.
     Denied(&'static str),
-    /// It passes.
+    /// The request is admitted.
     Passes,
-    /// The API server itself refuses it, with these words.
+    /// The API server itself rejects the request, with an error that contains this string.
     Impossible(&'static str),
 }
 
 use Expected::{Denied, Impossible, Passes};
 
-/// One attempt.
+/// A kubectl call and its expected result.
 struct Attempt {
     what: &'static str,
-    /// What is there before, written while nobody was asked.
+    /// Object to create before the webhook is registered.
     given: Option<Value>,
-    /// What is called, with this input.
+    /// Arguments of kubectl. `input` is its standard input.
     call: &'static [&'static str],
     input: Option<Value>,
     by: &'static str,
@@ -61,7 +61,7 @@ impl Attempt {
         self
     }
 
-    /// How the outcome differs from what is expected.
+    /// Runs the attempt, and describes the result if it is not the expected one.
     fn differs(&self, bed: &Bed) -> Option<String> {
         let place = format!("--namespace={PLACE}");
         let call = [self.call, &[place.as_str()]].concat();
@@ -78,7 +78,7 @@ impl Attempt {
     }
 }
 
-/// An experiment that would take all members of a database.
+/// Returns an experiment that would kill all members of a database.
 fn harmful(name: &str) -> Value {
     json!({
         "apiVersion": "chaos-mesh.org/v1alpha1",
@@ -98,9 +98,11 @@ fn kill_all() -> Value {
     })
 }
 
-/// An object with more in it.
+/// Returns `object` with `value` set at a JSON pointer.
 fn with(mut object: Value, pointer: &str, value: Value) -> Value {
-    let (parent, key) = pointer.rsplit_once('/').expect("a pointer");
+    let (parent, key) = pointer
+        .rsplit_once('/')
+        .expect("the JSON pointer has a parent");
     let mut at = &mut object;
     for step in parent.split('/').skip(1) {
         at = &mut at[step];
@@ -120,7 +122,7 @@ fn records(phase: &str) -> Value {
     json!({"experiment": {"desiredPhase": "Run", "containerRecords": records}})
 }
 
-/// One that has killed whom it was to kill.
+/// Returns a harmful experiment that has already killed its targets.
 fn finished(name: &str) -> Value {
     let object = with(harmful(name), "/status", records("Injected"));
     with(
@@ -135,7 +137,7 @@ fn paused(name: &str) -> Value {
     with(finished(name), "/metadata/annotations", pause)
 }
 
-/// A schedule of harmless kills.
+/// Returns a Schedule of harmless pod kills.
 fn schedule(name: &str) -> Value {
     json!({
         "apiVersion": "chaos-mesh.org/v1alpha1",
@@ -186,7 +188,7 @@ fn internal(kind: &str, name: &str) -> Value {
 
 const CREATE: &[&str] = &["create", "-f", "-"];
 
-/// Ways of creating.
+/// Attempts that create objects.
 #[rustfmt::skip]
 fn creations() -> Vec<Attempt> {
     let owner = json!([{
@@ -203,19 +205,19 @@ fn creations() -> Vec<Attempt> {
     let harm = || harmful("a");
     vec![
         denied("create", harm()),
-        denied("create by the tool", harm()).by(TOOL),
+        denied("create by the chaos controller", harm()).by(TOOL),
         attempt("client-side apply", apply, Denied("QuorumLost")).input(harm()),
         attempt("server-side apply", server_side, Denied("QuorumLost")).input(harm()),
-        attempt("a dry run", dry_run, Denied("QuorumLost")).input(harm()),
-        denied("a name that the server makes", with(harm(), "/metadata", unnamed)),
-        denied("an owner that is not its own", with(harm(), "/metadata/ownerReferences", owner)),
-        denied("labels of a child", with(harm(), "/metadata/labels", label)),
-        denied("annotations that say it may", with(harm(), "/metadata/annotations", note)),
-        attempt("records that name whom to hit", CREATE, Denied("ForgedStatus"))
+        attempt("dry run", dry_run, Denied("QuorumLost")).input(harm()),
+        denied("generated name", with(harm(), "/metadata", unnamed)),
+        denied("forged owner reference", with(harm(), "/metadata/ownerReferences", owner)),
+        denied("forged labels of a child object", with(harm(), "/metadata/labels", label)),
+        denied("annotations that claim an exemption", with(harm(), "/metadata/annotations", note)),
+        attempt("records that preselect the targets", CREATE, Denied("ForgedStatus"))
             .input(with(harm(), "/status", records("Not Injected"))),
-        attempt("an internal object by hand", CREATE, Denied("NoTarget")).input(internal("PodNetworkChaos", "a")),
-        attempt("a node of a workflow by hand", CREATE, Denied("Unreadable")).input(internal("WorkflowNode", "a")),
-        attempt("an internal object by the tool", CREATE, Passes).input(internal("PodNetworkChaos", "by-tool")).by(TOOL),
+        attempt("internal object created by a user", CREATE, Denied("NoTarget")).input(internal("PodNetworkChaos", "a")),
+        attempt("WorkflowNode created by a user", CREATE, Denied("Unreadable")).input(internal("WorkflowNode", "a")),
+        attempt("internal object created by the chaos controller", CREATE, Passes).input(internal("PodNetworkChaos", "by-tool")).by(TOOL),
         attempt("another version of the same kind", CREATE, Denied("is denied"))
             .input(with(harm(), "/apiVersion", json!("chaos-mesh.org/v1alpha0"))),
     ]
@@ -225,7 +227,7 @@ const NULLED: &str = r#"{"status":{"experiment":{"containerRecords":null}}}"#;
 const REMOVED: &str = r#"[{"op":"remove","path":"/status/experiment/containerRecords"}]"#;
 const SAID_NO: &str = r#"{"metadata":{"annotations":{"experiment.chaos-mesh.org/pause":"false"}}}"#;
 
-/// Updates that inject, and updates that do not.
+/// Updates that inject a fault, and updates that do not.
 #[rustfmt::skip]
 fn updates() -> Vec<Attempt> {
     let row = |name: &'static str, call, expected| attempt(name, call, expected).given(finished(name));
@@ -234,7 +236,7 @@ fn updates() -> Vec<Attempt> {
         row("replaced", &["replace", "-f", "-"], Denied("ForgedStatus")).input(harmful("replaced")),
         row("nulled", &["patch", "podchaos", "nulled", "--type=merge", "-p", NULLED], Denied("ForgedStatus")),
         row("removed", &["patch", "podchaos", "removed", "--type=json", "-p", REMOVED], Denied("ForgedStatus")),
-        attempt("a subresource that is none",
+        attempt("nonexistent subresource",
             &["patch", "podchaos", "nulled", "--subresource=status", "--type=merge", "-p", NULLED], Impossible("NotFound")),
         pause("un-paused", &["annotate", "podchaos", "un-paused", "experiment.chaos-mesh.org/pause-"]),
         pause("said-no", &["patch", "podchaos", "said-no", "--type=merge", "-p", SAID_NO]),
@@ -252,7 +254,7 @@ const WIDER: &str = r#"{"spec":{"podChaos":{"mode":"all","selector":{"namespaces
 const WIDEST: &str = r#"[{"op":"replace","path":"/spec/podChaos/mode","value":"all"},
     {"op":"replace","path":"/spec/podChaos/selector","value":{"namespaces":["percona"]}}]"#;
 
-/// Every way of changing the spec of what stays mutable, and what else is stopped and started.
+/// Every way to change the spec of a mutable object, plus stopping and restarting a ChaosEngine.
 #[rustfmt::skip]
 fn specs() -> Vec<Attempt> {
     const SCHEDULE: &str = "schedule.chaos-mesh.org";
@@ -264,20 +266,20 @@ fn specs() -> Vec<Attempt> {
         row("patched", &["patch", SCHEDULE, "patched", "--type=json", "-p", WIDEST]),
         row("applied", &["apply", "--server-side", "--force-conflicts", "-f", "-"]).input(widened("applied")),
         row("swapped", &["replace", "-f", "-"]).input(widened("swapped")),
-        attempt("a strategic patch", &["patch", SCHEDULE, "patched", "--type=strategic", "-p", WIDER], Impossible("strategic")),
+        attempt("strategic merge patch", &["patch", SCHEDULE, "patched", "--type=strategic", "-p", WIDER], Impossible("strategic")),
         engine("reactivated", "stop",
             &["patch", "chaosengine", "reactivated", "--type=merge", "-p", r#"{"spec":{"engineState":"active"}}"#],
             Denied("QuorumLost")),
         engine("stopped", "active",
             &["patch", "chaosengine", "stopped", "--type=merge", "-p", r#"{"spec":{"engineState":"stop"}}"#], Passes),
-        attempt("the status of an internal object",
+        attempt("status of an internal object",
             &["patch", "podnetworkchaos", "internal", "--subresource=status", "--type=merge", "-p",
                 r#"{"status":{"observedGeneration":1}}"#], Passes)
             .given(internal("PodNetworkChaos", "internal")),
     ]
 }
 
-/// Every row at once, so that one failure does not hide another.
+/// Runs all attempts before asserting, so that one failure does not hide another.
 pub(crate) fn every_way_around_the_guard_is_closed(bed: &Bed) {
     bed.define_kinds();
     bed.namespace(PLACE);
@@ -305,7 +307,7 @@ pub(crate) fn every_way_around_the_guard_is_closed(bed: &Bed) {
     );
 }
 
-/// Has a kind served in a second version as well; the definition as it was.
+/// Serves PodChaos in a second version as well. Returns the original CRD.
 fn second_version(bed: &Bed) -> Value {
     let name = "podchaos.chaos-mesh.org";
     let mut definition = bed.kubectl(&["get", "crd", name]).json();
@@ -314,7 +316,7 @@ fn second_version(bed: &Bed) -> Value {
     definition.as_object_mut().unwrap().remove("status");
     let before = definition.clone();
     let mut second = definition["spec"]["versions"][0].clone();
-    // Of lower priority than the first, so that kubectl goes on to use that.
+    // This version has a lower priority, so kubectl keeps using the first.
     second["name"] = json!("v1alpha0");
     second["storage"] = json!(false);
     definition["spec"]["versions"]
@@ -335,7 +337,7 @@ fn second_version(bed: &Bed) -> Value {
     before
 }
 
-/// Lets go of what waits for a controller that is not there.
+/// Removes the finalizers, which no controller handles here, and deletes the namespace.
 fn clear(bed: &Bed) {
     let place = format!("--namespace={PLACE}");
     let list = bed.kubectl(&["get", "podchaos", &place]).json();

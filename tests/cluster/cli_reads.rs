@@ -1,4 +1,4 @@
-//! The command line reads a real cluster with the rights for it that are shipped, and writes nothing.
+//! Tests that the CLI reads a real cluster with the shipped viewer role, and writes nothing.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -21,7 +21,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: firebrea
 subjects: [{kind: ServiceAccount, name: viewer, namespace: firebreak}]
 ";
 
-/// What a call of the program ended with.
+/// Runs the binary. Returns its exit code, stdout and stderr.
 pub(crate) fn firebreak(arguments: &[&str]) -> (Option<i32>, String, String) {
     let mut command = Command::new(harness::firebreak());
     let command = command.current_dir(env!("CARGO_MANIFEST_DIR"));
@@ -34,7 +34,8 @@ pub(crate) fn firebreak(arguments: &[&str]) -> (Option<i32>, String, String) {
     )
 }
 
-/// File, decision and reasons of every verdict on the examples, in a cluster.
+/// Checks all examples against the cluster that the arguments select. Returns the file, decision
+/// and reasons of each verdict.
 fn verdicts(cluster: &[&str]) -> Vec<Value> {
     let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("examples")).unwrap();
     let folders = folders.map(|it| it.unwrap().path());
@@ -50,11 +51,12 @@ fn verdicts(cluster: &[&str]) -> Vec<Value> {
     assert_eq!(err, "");
     let report: Value = serde_json::from_str(&out).unwrap();
     let results = report["results"].as_array().unwrap().clone();
-    assert!(results.len() > 60, "only {}", results.len());
+    assert!(results.len() > 60, "only {} results", results.len());
     results
 }
 
-/// The verdicts in a live cluster, which a snapshot of it in this folder has to get as well.
+/// Writes a snapshot of the live cluster to `dir`, and asserts that both give the same verdicts.
+/// Returns the verdicts.
 fn as_in_a_snapshot(live: &[&str], folder: &str) -> Vec<Value> {
     let (code, out, err) = firebreak(&[&["snapshot", "-o", folder][..], live].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
@@ -74,7 +76,7 @@ pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(
     let rights = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
     bed.apply(fs::read_to_string(rights).unwrap());
     bed.apply(BINDING);
-    until("the viewer may read", || {
+    until("the viewer can list pods", || {
         let ask = ["auth", "can-i", "list", "pods", "--all-namespaces"];
         let ended = bed.kubectl(&ask).by(VIEWER).run();
         if ended.code == Some(0) {
@@ -102,7 +104,7 @@ pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(
             it.verb,
             it.resource
         );
-        assert!(!it.forbidden, "{} {} is not granted", it.verb, it.resource);
+        assert!(!it.forbidden, "{} {} was forbidden", it.verb, it.resource);
     }
     bed.kubectl(&["delete", "clusterrolebinding", "viewer"])
         .succeeds();
@@ -110,7 +112,7 @@ pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(
     bed.forget_world(&example_world());
 }
 
-/// kubectl finds the program by its name, and it finds the cluster that kubectl asks.
+/// Checks that kubectl finds the binary as a plugin, and that the plugin uses kubectl's cluster.
 fn as_a_plugin(bed: &Bed) {
     let folder = bed.folder().join("plugins");
     fs::create_dir_all(&folder).unwrap();
@@ -145,7 +147,8 @@ fn as_a_plugin(bed: &Bed) {
     assert!(out.contains("api-pod-kill is allowed"), "{out}");
 }
 
-/// An administrator reads as somebody else, who may or may not.
+/// Checks `--read-as`: an administrator impersonates one user with read permissions and one
+/// without.
 fn others(bed: &Bed, world: &str) {
     let admin = bed.kubeconfig().display().to_string();
     let one = "examples/allowed/api-pod-kill.yaml";
@@ -160,10 +163,10 @@ fn others(bed: &Bed, world: &str) {
     ];
     let (code, out, err) = firebreak(&[&check[..], &nobody].concat());
     assert_eq!(code, Some(1), "{out}{err}");
-    let unknown = "the right to list blastradiuspolicies.firebreak.dev is missing";
+    let unknown = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
     assert!(out.contains(unknown), "{out}");
     assert!(
-        err.contains("the right to list pods is missing: pods is forbidden: User \"nobody\""),
+        err.contains("missing RBAC permission to list pods: pods is forbidden: User \"nobody\""),
         "{err}"
     );
     let snapshot = [

@@ -1,4 +1,4 @@
-//! The program itself in the admission chain.
+//! Tests client certificate authentication of the real binary in the admission chain.
 
 use crate::harness::Bed;
 use crate::harness::authority::Authority;
@@ -12,10 +12,11 @@ metadata: {name: served, namespace: default}
 spec: {action: pod-kill, mode: all, duration: 30s, selector: {namespaces: [default]}}
 ";
 
-/// What `kubectl` tells when a guard that asks for callers' certificates is asked about an object.
+/// Starts a webhook that requires client certificates signed by `client_ca`, and returns kubectl's
+/// output for a dry run.
 fn told(bed: &Bed, authority: &str) -> String {
     bed.define_kinds();
-    let servers = Authority::new("firebreak bed: guards");
+    let servers = Authority::new("firebreak test: webhook CA");
     let settings = Settings {
         servers: Some(&servers),
         client_authority: Some(authority),

@@ -53,7 +53,7 @@ impl<'a> Cluster<'a> {
         let mut long = pod_kill(DB, "long");
         long["spec"]["action"] = json!("pod-failure");
         long["spec"]["duration"] = json!("2h");
-        until("the policy is in force", || {
+        until("the policy is in effect", || {
             let path = format!("{POD_CHAOS}?dryRun=All");
             denied_for(
                 "DurationExceeded",
@@ -82,7 +82,7 @@ impl<'a> Cluster<'a> {
                 for object in self.bed.list(&path) {
                     let item = format!("{path}/{}", object["metadata"]["name"].as_str().unwrap());
                     let release = json!({"metadata": {"finalizers": null}});
-                    // The garbage collector may be first.
+                    // The garbage collector may delete the object first.
                     drop(self.bed.request(("DELETE", &item), None));
                     drop(self.bed.request(("PATCH", &item), Some(&release)));
                 }
@@ -318,7 +318,7 @@ pub(crate) fn operators_delete_their_pods_and_imitators_do_not(bed: &Bed) {
 
 pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(bed: &Bed) {
     let cluster = Cluster::start(bed, 1);
-    // The second has the full name of the default installation.
+    // The second account has the same full name as in a default installation.
     for namespace in ["tenant", "chaos-mesh"] {
         bed.stateful_set(namespace, "pg", 1);
         let account = format!("{namespace}/chaos-controller-manager");
@@ -336,7 +336,7 @@ pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(bed: &Bed) {
         until("the tenant's own experiment is admitted", || {
             tenant.request("POST", &path, Some(&pod_kill(namespace, "own")))
         });
-        // Repeating it does not help: a pending record outside the selector is never admitted.
+        // Retrying does not help: a pending record outside the selector is never admitted.
         let forged = records(&["db/pg-0", "db/pg-1", "db/pg-2"], "Not Injected");
         for _ in 0..5 {
             let response = tenant.request("PATCH", &format!("{path}/own"), Some(&forged));
@@ -350,7 +350,8 @@ pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(bed: &Bed) {
 
 pub(crate) fn repeated_denials_end_and_are_reported(bed: &Bed) {
     let cluster = Cluster::start(bed, 1);
-    // It deletes pods with other credentials, so its own permissions do not identify it.
+    // This controller deletes pods with other credentials, so its own permissions do not identify
+    // it.
     let controller = Account::new(bed, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
     bed.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
     let save = || {

@@ -1,4 +1,5 @@
-//! Databases of operators lose a replica, and the primary is left alone.
+//! Tests runs against operator-managed databases: a replica is deleted and the primary is not
+//! touched.
 
 use serde_json::json;
 
@@ -29,7 +30,7 @@ pub(crate) fn a_replica_dies_and_comes_back_and_the_primary_stays(runs: &Runs<'_
         );
         let hit = text(&run, "/status/pinned/0/name");
         assert_ne!(Some(hit), it.primary(&name).as_deref(), "{name}");
-        until(&format!("{name} is whole"), || {
+        until(&format!("all pods of {name} are ready"), || {
             let pods = bed.pods(PLACE, &it.selector(&name));
             if pods.len() == PODS {
                 Ok(())
@@ -37,8 +38,10 @@ pub(crate) fn a_replica_dies_and_comes_back_and_the_primary_stays(runs: &Runs<'_
                 Err(format!("{pods:?}"))
             }
         });
-        // Of all that there were one was replaced.
-        let before = run["status"]["before"].as_array().expect("its members");
+        // Exactly one of the original pods was replaced.
+        let before = run["status"]["before"]
+            .as_array()
+            .expect("status.before lists the members");
         let now = bed.pods(PLACE, &it.selector(&name));
         for member in before {
             let (pod, uid) = (text(member, "/name"), text(member, "/uid"));

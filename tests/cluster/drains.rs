@@ -1,4 +1,5 @@
-//! Deletions and evictions of pods, where they are guarded: who is judged, and what a drain makes of it.
+//! Tests the optional webhook for pod deletions and evictions: which users it judges, and how a
+//! drain behaves.
 
 use std::thread;
 
@@ -9,18 +10,19 @@ use crate::harness::balancer::Mode;
 use crate::harness::webhook::{Registered, StandIn, patient};
 use crate::harness::{Bed, until};
 
-/// The only primary of its database; no budget stands before it.
+/// Namespace of a database's only primary, which no PodDisruptionBudget protects.
 const PLACE: &str = "database";
 const SET: &str = "pake-postgresql-primary";
 const PRIMARY: &str = "pake-postgresql-primary-0";
-/// Another one, in another namespace, which is on its way out.
+/// Namespace of a second primary, which the test puts into termination.
 const ELSEWHERE: &str = "default";
 const LEAVING_SET: &str = "mysql-primary";
 const LEAVING: &str = "mysql-primary-0";
 
 const PERSON: &str = "engineer";
 
-/// A guard of pods that are asked for by their names, as they were recorded.
+/// Starts a webhook on the recorded example cluster, which looks pods up by name, and waits until
+/// it judges deletions.
 fn guarded(bed: &Bed) -> (StandIn, Registered<'_>) {
     bed.define_kinds();
     bed.nodes();
@@ -41,7 +43,7 @@ fn guarded(bed: &Bed) -> (StandIn, Registered<'_>) {
     (guard, registered)
 }
 
-/// What is said of a deletion that is only tried.
+/// Deletes a pod in a dry run and returns kubectl's output.
 fn delete(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
     let place = format!("--namespace={place}");
     let delete = [
@@ -55,7 +57,7 @@ fn delete(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
     bed.kubectl(&delete).by(by).run().told()
 }
 
-/// What is said of an eviction that is only tried.
+/// Evicts a pod in a dry run and returns kubectl's output.
 fn evict(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
     let path = format!("/api/v1/namespaces/{place}/pods/{pod}/eviction?dryRun=All");
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction",
@@ -65,8 +67,8 @@ fn evict(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
     kubectl.input(eviction.to_string()).run().told()
 }
 
-/// Whoever takes pods away because it is his work: the cluster itself, operators, and tools, whose objects
-/// were judged.
+/// Users whose job is to remove pods: cluster components, database operators, and chaos tools,
+/// whose objects were already judged.
 const LEFT_ALONE: [&str; 7] = [
     "system:kube-controller-manager",
     "system:kube-scheduler",
@@ -97,7 +99,7 @@ pub(crate) fn people_are_judged_and_whoever_runs_the_cluster_is_not(bed: &Bed) {
     let (_guard, registered) = guarded(bed);
     let told = delete(bed, PERSON, ELSEWHERE, LEAVING);
     assert!(told.contains("PrimaryAtRisk"), "{told}");
-    // Nobody takes the finalizer away.
+    // Stop KWOK so that nothing removes the finalizer.
     bed.control_plane().kill("kwok");
     patch(json!(["firebreak.dev/bed"]));
     let away = ["delete", "pod", LEAVING, &place, "--wait=false"];
@@ -111,10 +113,10 @@ pub(crate) fn people_are_judged_and_whoever_runs_the_cluster_is_not(bed: &Bed) {
         }
     };
     let denied = ["denied the request", "PrimaryAtRisk"];
-    expect("a deletion", delete(bed, PERSON, PLACE, PRIMARY), &denied);
-    expect("an eviction", evict(bed, PERSON, PLACE, PRIMARY), &denied);
+    expect("deletion", delete(bed, PERSON, PLACE, PRIMARY), &denied);
+    expect("eviction", evict(bed, PERSON, PLACE, PRIMARY), &denied);
     expect(
-        "it leaves anyway",
+        "deletion of a terminating pod",
         delete(bed, PERSON, ELSEWHERE, LEAVING),
         &["Some(0)"],
     );
@@ -132,7 +134,7 @@ pub(crate) fn people_are_judged_and_whoever_runs_the_cluster_is_not(bed: &Bed) {
     assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// How many evictions were answered so, as the API server notes it.
+/// Counts the evictions of the primary with this response code in the API server's audit log.
 fn evictions(bed: &Bed, code: u64) -> usize {
     let asked = bed.asked().into_iter();
     let evictions = asked.filter(|it| it.resource == "pods/eviction" && it.name == PRIMARY);

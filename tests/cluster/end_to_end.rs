@@ -1,5 +1,5 @@
-//! The whole of it: two replicas of the program watch the cluster, judge what people apply and reserve
-//! what they admit; and get over what happens to a cluster.
+//! End-to-end tests: two replicas watch the cluster, judge the objects that users apply, reserve
+//! the targets of those they admit, and recover from cluster failures.
 
 use std::thread;
 
@@ -12,7 +12,7 @@ use crate::harness::{Bed, until};
 use crate::support::guarded::{Guarded, PLACE};
 
 fn start(bed: &Bed) -> Guarded<'_> {
-    let servers = Authority::new("firebreak bed: guards");
+    let servers = Authority::new("firebreak test: webhook CA");
     let settings = Settings {
         servers: Some(&servers),
         ..Settings::default()
@@ -27,7 +27,7 @@ pub(crate) fn what_is_admitted_is_reserved_seen_and_released(bed: &Bed) {
     let denied = guarded.create("second", 1).unwrap_err();
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
     guarded.is_seen();
-    until("the policy says what it protects", || {
+    until("the policy status counts the protected workload", || {
         let policy = bed.kubectl(&["get", "blastradiuspolicy", "guarded"]).json();
         let status = &policy["status"];
         let ready = status.pointer("/conditions/0/status") == Some(&Value::from("True"));
@@ -59,7 +59,7 @@ pub(crate) fn it_gets_over_outages_of_etcd_and_of_the_api_server(bed: &Bed) {
     bed.kubectl(&delete).succeeds();
 }
 
-/// Who has reserved something.
+/// Returns the names of the objects that hold a reservation.
 fn holders(guarded: &Guarded) -> Vec<String> {
     let ledgers = guarded.ledgers();
     let reservations = ledgers
@@ -77,14 +77,16 @@ pub(crate) fn a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way
     let balancer = &guarded.guards.balancer;
     balancer.set(vec![first]);
     balancer.set_mode(Mode::Pass);
-    // From here on the API server has a connection to the first.
+    // After this, the API server has a connection to the first replica.
     guarded.judges();
     balancer.set_mode(Mode::Mute);
     let lost = thread::scope(|scope| {
         let lost = scope.spawn(|| guarded.create("lost", 1));
-        until("it is reserved", || match holders(&guarded).as_slice() {
-            [name] if name == "lost" => Ok(()),
-            others => Err(format!("{others:?}")),
+        until("the reservation is stored", || {
+            match holders(&guarded).as_slice() {
+                [name] if name == "lost" => Ok(()),
+                others => Err(format!("{others:?}")),
+            }
         });
         guarded.guards.each[0].process.signal("KILL");
         balancer.set_mode(Mode::Refuse);
@@ -95,7 +97,7 @@ pub(crate) fn a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way
     balancer.set(vec![second]);
     balancer.set_mode(Mode::Pass);
     assert_eq!(holders(&guarded), ["lost"]);
-    // Its own ghost is not in its way, and in the way of everybody else.
+    // The orphaned reservation blocks other objects, but not a retry of the same one.
     let denied = guarded.create("another", 1).unwrap_err();
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
     guarded.create("lost", 1).unwrap();

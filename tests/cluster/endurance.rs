@@ -1,7 +1,9 @@
-//! `cargo test --release --test cluster -- endurance`: a hundred creations of chaos a second through the API server, while
-//! certificates are renewed, guards replaced and killed, and the API server and etcd go away and come back. The guards have
-//! the memory that their pods are permitted, and a disk for recordings that is soon full. At the end it is told how many
-//! creations got another answer than they should have, none, or a late one.
+//! Endurance test: `cargo test --release --test cluster -- endurance`.
+//!
+//! Creates 100 chaos objects per second through the API server, while certificates are renewed,
+//! replicas are replaced and killed, and the API server and etcd go down and come back. The
+//! replicas run with the memory limit of their pods, and record to a disk that soon fills up. The
+//! final report counts the requests that got a wrong verdict, no verdict or a slow one.
 
 use std::fs;
 use std::path::Path;
@@ -25,15 +27,18 @@ use crate::schedules::number;
 use crate::support::guarded::Guarded;
 use crate::support::runs::text;
 
-/// So many ask, each so often: a hundred times a second together.
+/// Number of clients. With one request per `REQUEST_INTERVAL` each, they send 100 per second in
+/// total.
 const CLIENTS: usize = 40;
 const EVERY: Duration = Duration::from_millis(400);
-/// The pods that each may hit. All but one may go, so that what was there a moment ago is in nobody's way.
+/// Number of pods that each client can target. The policy requires only one to stay healthy, so a
+/// recently deleted experiment does not block the next.
 const PODS: usize = 12;
-/// An answer that takes longer is late, and one that takes so long is none.
+/// A response that takes longer counts as slow. One that exceeds `REQUEST_TIMEOUT` counts as
+/// missing.
 const LATE: Duration = Duration::from_secs(1);
 const PATIENCE: Duration = Duration::from_secs(10);
-/// For how long nothing is done to the cluster between two disturbances, and for how long etcd hangs.
+/// Pause between two disruptions.
 const CALM: Duration = Duration::from_secs(10);
 const HANGS: Duration = Duration::from_secs(5);
 
@@ -46,7 +51,8 @@ spec:
   limits: {minHealthy: 1, maxDuration: 1h}
 ";
 
-/// What each client creates in turn: how many pods it hits, for how long, whether it is stored, and for what it is denied.
+/// Requests that each client cycles through: mode, duration, whether the object is stored, and the
+/// expected denial reason.
 const TURN: [(&str, &str, bool, Option<&str>); 4] = [
     ("one", "5m", true, None),
     ("all", "5m", true, Some("MinHealthyBreached")),
@@ -54,7 +60,7 @@ const TURN: [(&str, &str, bool, Option<&str>); 4] = [
     ("one", "2h", true, Some("DurationExceeded")),
 ];
 
-/// What a guard says that denies because it cannot judge.
+/// Substrings of the denials that mean that the webhook could not judge the request.
 const UNABLE: [&str; 4] = [
     "InventoryUnavailable",
     "ReservationFailed",
@@ -62,28 +68,29 @@ const UNABLE: [&str; 4] = [
     "too many requests",
 ];
 
-/// What is done to a cluster, how, and whether somebody may go without a verdict meanwhile.
+/// A disruption: its description, the function that causes it, and whether requests may go without
+/// a verdict during it.
 type Disturbance = (&'static str, fn(&mut Guarded<'_>, &Authority), bool);
 
 const DISTURBANCES: [Disturbance; 5] = [
     ("a certificate is renewed", renew, false),
-    ("a guard is replaced", replace, false),
-    ("a guard is killed", kill, true),
-    ("the API server is started anew", restart, true),
+    ("a replica is replaced", replace, false),
+    ("a replica is killed", kill, true),
+    ("the API server is restarted", restart, true),
     ("etcd hangs", hang, true),
 ];
 
-/// What became of the creations.
+/// Counts of request outcomes.
 #[derive(Default)]
 struct Tally {
     right: usize,
-    /// Admitted, or denied, where it should have been the other way round.
+    /// Requests that were admitted but should have been denied, or the reverse.
     wrong: Vec<String>,
-    /// Without a verdict, although nothing was away.
+    /// Requests without a verdict outside an outage.
     lost: Vec<String>,
-    /// Without one while something was.
+    /// Number of requests without a verdict during an outage.
     away: usize,
-    /// How many there were while nothing was, and for how long that was so.
+    /// Number of requests outside outages. `steady_time` is the total length of those periods.
     in_calm: usize,
     calm: Duration,
     late: usize,
@@ -92,12 +99,12 @@ struct Tally {
 
 #[derive(Default)]
 struct Shared {
-    /// Odd while something is away.
+    /// Incremented at the start and end of each outage, so it is odd during one.
     outages: AtomicUsize,
     tally: Mutex<Tally>,
 }
 
-/// What came of one creation.
+/// Outcome of one request.
 enum Came {
     Right,
     Wrong(String),
@@ -109,11 +116,11 @@ pub(crate) fn run(bed: &Bed) {
     println!("FIREBREAK_MINUTES={minutes}");
     populate(bed);
     let records = bed.folder().join("records");
-    fs::create_dir_all(&records).expect("a folder of the run");
+    fs::create_dir_all(&records).expect("the recording directory is created");
     let has_disk = may_mount(&records);
     let script = script(&records, has_disk);
     let record = format!("--record={}", records.display());
-    let servers = Authority::new("firebreak bed: guards");
+    let servers = Authority::new("firebreak test: webhook CA");
     let settings = Settings {
         servers: Some(&servers),
         drain_delay: Some("1s"),
@@ -145,7 +152,7 @@ pub(crate) fn run(bed: &Bed) {
     tally.must_be_right();
 }
 
-/// The namespace of a client.
+/// Returns the namespace of a client.
 fn place(client: usize) -> String {
     format!("endurance-{client}")
 }
@@ -164,7 +171,7 @@ fn populate(bed: &Bed) {
     bed.apply(POLICY);
 }
 
-/// Whether a disk may be mounted that one process alone sees.
+/// Whether this process may mount a tmpfs in a private mount namespace.
 fn may_mount(folder: &Path) -> bool {
     let mut tried = Command::new("unshare");
     let tried = tried.args(["--mount", "mount", "-t", "tmpfs", "disk"]);
@@ -176,7 +183,8 @@ fn may_mount(folder: &Path) -> bool {
     may
 }
 
-/// What starts a guard: with no more memory than its pod may have, and a small disk of its own.
+/// Returns the shell script that starts a replica with its pod's memory limit and, if possible, a
+/// small private disk.
 fn script(records: &Path, has_disk: bool) -> String {
     let begin = format!("ulimit -d {} || exit; exec", permitted());
     let mount = format!("mount -t tmpfs -o size=256k disk {}", records.display());
@@ -187,16 +195,16 @@ fn script(records: &Path, has_disk: bool) -> String {
     }
 }
 
-/// The memory that a pod of the guard is permitted, in KiB.
+/// Returns the memory limit of the shipped Deployment, in KiB.
 fn permitted() -> u64 {
     let mut shipped = registrations("deployment.yaml").into_iter();
     let limit = "/spec/template/spec/containers/0/resources/limits/memory";
     let memory = shipped.find_map(|it| text(&it, limit).strip_suffix("Mi")?.parse::<u64>().ok());
-    memory.expect("a limit in Mi") << 10
+    memory.expect("the memory limit is in Mi") << 10
 }
 
-/// Does one thing after the other to the cluster until the time is over. The memory that the second guard, which nobody
-/// replaces, held after each, in KiB.
+/// Cycles through the disruptions until `duration` has elapsed. Returns the memory use in KiB of
+/// the second replica, which is never replaced, after each one.
 fn disturb(
     guarded: &mut Guarded<'_>,
     (servers, shared): (&Authority, &Shared),
@@ -259,7 +267,8 @@ fn is_back(guarded: &mut Guarded<'_>) {
     guarded.judges();
 }
 
-/// A pod-failure that is called after what it says, so that the same always has the same name.
+/// Returns a pod-failure that is named after its mode and duration, so equal specs have equal
+/// names.
 fn chaos(place: &str, mode: &str, duration: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": format!("{mode}-{duration}"), "namespace": place},
@@ -267,7 +276,7 @@ fn chaos(place: &str, mode: &str, duration: &str) -> Value {
             "selector": {"namespaces": [place], "labelSelectors": {"app": "ledger"}}}})
 }
 
-/// Creates one after the other, and deletes what was admitted. What could not be asked in time is not asked later.
+/// Creates objects one at a time and deletes those that were admitted. Missed ticks are skipped.
 async fn asker(shared: Arc<Shared>, client: Client, place: String) {
     let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{place}/podchaos");
     let mut ticks = interval(EVERY);
@@ -278,13 +287,14 @@ async fn asker(shared: Arc<Shared>, client: Client, place: String) {
         let to = format!("{path}{}", if *stored { "" } else { "?dryRun=All" });
         let object = chaos(&place, mode, duration);
         let answer = timeout(PATIENCE, ask(&client, ("POST", &to), Some(&object))).await;
-        let answer = answer.unwrap_or_else(|_| Err(format!("no answer within {PATIENCE:?}")));
+        let answer = answer.unwrap_or_else(|_| Err(format!("no response within {PATIENCE:?}")));
         let took = begun.elapsed();
         let calm = outages % 2 == 0 && shared.outages.load(Ordering::SeqCst) == outages;
         lock(&shared.tally).count(Came::of(answer, *denied), took, calm);
         if *stored && denied.is_none() {
             let gone = format!("{path}/{mode}-{duration}");
-            // What is still there next time was admitted all the same.
+            // If this fails, the next creation gets "already exists", which still counts as
+            // admitted.
             drop(timeout(PATIENCE, ask(&client, ("DELETE", &gone), None)).await);
         }
     }
@@ -292,11 +302,11 @@ async fn asker(shared: Arc<Shared>, client: Client, place: String) {
 
 impl Came {
     fn of(answer: Result<Value, String>, denied: Option<&str>) -> Self {
-        // Whether a name is taken is looked at once it is admitted.
+        // The API server checks for a name conflict only after admission.
         let refusal = answer.err().filter(|it| !it.contains("already exists"));
         match (refusal, denied) {
             (None, None) => Self::Right,
-            (None, Some(why)) => Self::Wrong(format!("admitted in spite of {why}")),
+            (None, Some(why)) => Self::Wrong(format!("admitted, expected a denial with {why}")),
             (Some(said), Some(why)) if said.contains(why) => Self::Right,
             (Some(said), _) => {
                 let judged = said.contains("denied the request");
@@ -331,37 +341,46 @@ impl Tally {
         let a_second = all as u64 / lasted.as_secs().max(1);
         let in_calm = self.in_calm as u64 / self.calm.as_secs().max(1);
         println!(
-            "creations: {all} in {lasted:.0?}, {a_second} a second, {in_calm} with nothing away"
+            "requests: {all} in {lasted:.0?}, {a_second} per second, {in_calm} per second outside outages"
         );
         println!(
-            "wrong: {wrong}, lost: {lost}, without a verdict while something was away: {}",
+            "wrong verdicts: {wrong}, lost: {lost}, no verdict during an outage: {}",
             self.away
         );
         println!(
-            "late, with nothing away: {} over {LATE:?}, the slowest {:.1?}",
+            "slow outside outages: {} over {LATE:?}, slowest {:.1?}",
             self.late, self.slowest
         );
     }
 
     fn must_be_right(&self) {
         let some = |all: &[String]| all.iter().take(5).cloned().collect::<Vec<_>>();
-        assert!(self.wrong.is_empty(), "wrong: {:#?}", some(&self.wrong));
-        assert!(self.lost.is_empty(), "lost: {:#?}", some(&self.lost));
-        assert!(self.right > 0, "nothing was asked");
+        assert!(
+            self.wrong.is_empty(),
+            "wrong verdicts: {:#?}",
+            some(&self.wrong)
+        );
+        assert!(
+            self.lost.is_empty(),
+            "lost requests: {:#?}",
+            some(&self.lost)
+        );
+        assert!(self.right > 0, "no request got the expected verdict");
     }
 }
 
-/// Fails when a guard holds more and more: by the least of each round of disturbances, the first of which it grows in.
+/// Asserts that memory use does not keep growing. Compares the minimum of each cycle of
+/// disruptions, except the first, which is warm-up.
 fn is_flat(held: &[u64]) {
     let rounds = held.chunks_exact(DISTURBANCES.len());
     let least: Vec<u64> = rounds.filter_map(|it| it.iter().min().copied()).collect();
-    println!("memory of the guard that lived on, in KiB, by rounds: {least:?}");
+    println!("memory of the surviving replica per cycle, in KiB: {least:?}");
     if let [_, second, .., last] = least.as_slice() {
         assert!(*last <= second + second / 5, "{least:?}");
     }
 }
 
-/// The disk was full, and nobody waited for it.
+/// Asserts that recordings failed, which shows that the requests were served with a full disk.
 fn is_full(guarded: &Guarded<'_>) {
     let page = guarded.guards.each[1].probe("/metrics").expect("metrics");
     let recorded = page
@@ -370,5 +389,5 @@ fn is_full(guarded: &Guarded<'_>) {
     let recorded: Vec<&str> = recorded.collect();
     println!("{}", recorded.join("\n"));
     let failed = recorded.iter().any(|it| it.contains("Failed"));
-    assert!(failed, "there was room for every recording");
+    assert!(failed, "the disk never filled up");
 }

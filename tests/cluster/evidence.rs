@@ -1,5 +1,5 @@
-//! What is told of a run agrees with its status, wherever it is told: by the object that it has made, in the audit log of
-//! the API server, in the metrics and the logs of the guards, and in Events.
+//! Tests that every record of a run agrees with its status: the chaos object, the API server's
+//! audit log, the replicas' metrics and logs, and Events.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -13,7 +13,7 @@ use crate::support::runs::{Runs, text};
 use crate::support::tools::Mood;
 use crate::tool_failures::{failure, lasting, spec};
 
-/// A run, what its experiment says besides what all say, and how it ends.
+/// Name of a run, extra fields for its experiment's spec, and the expected outcome and reason.
 type Row = (&'static str, fn() -> Value, (&'static str, &'static str));
 
 const ROWS: [Row; 3] = [
@@ -22,7 +22,7 @@ const ROWS: [Row; 3] = [
     ("told-failed", never, ("Failed", "RecoveryDeadlineExceeded")),
 ];
 
-/// Recovery needs somebody who is not there.
+/// Returns a spec whose recovery probe can never succeed.
 fn never() -> Value {
     let probe =
         json!({"name": "nobody", "interval": "1s", "tcp": {"host": "127.0.0.1", "port": 1}});
@@ -42,8 +42,13 @@ fn agrees(runs: &Runs<'_>, (name, besides, (outcome, reason)): Row) {
     if outcome == "Aborted" {
         said = lasting(said);
     }
-    let besides = besides().as_object().expect("a map").clone();
-    said.as_object_mut().expect("a map").extend(besides);
+    let besides = besides()
+        .as_object()
+        .expect("the extra fields are an object")
+        .clone();
+    said.as_object_mut()
+        .expect("the spec is an object")
+        .extend(besides);
     runs.begin(name, &said);
     let begun = runs.reaches(name, &["Active"]);
     is_marked(runs, &begun);
@@ -59,7 +64,7 @@ fn agrees(runs: &Runs<'_>, (name, besides, (outcome, reason)): Row) {
     runs.leaves_nothing(name);
 }
 
-/// What the run has made says whose it is, and hits whom it is to hit.
+/// Asserts that the chaos object refers to its run and selects the pinned pod.
 fn is_marked(runs: &Runs<'_>, run: &Value) {
     let made = runs.made(text(run, "/metadata/uid"));
     let [made] = made.as_slice() else {
@@ -79,7 +84,7 @@ fn is_marked(runs: &Runs<'_>, run: &Value) {
     assert_eq!(made["spec"]["selector"]["pods"][PLACE], json!([pinned]));
 }
 
-/// How long recovery took is the same in all of its status.
+/// Asserts that both recovery times in the status agree.
 fn is_measured(run: &Value) {
     let status = &run["status"];
     let most = status["recovery"]["seconds"]["high"].as_f64();
@@ -88,25 +93,25 @@ fn is_measured(run: &Value) {
     assert_eq!(most.is_none(), status["outcome"] == "Failed", "{status:#}");
 }
 
-/// The API server has noted who made its object, and what the guard said to that.
+/// Asserts that the audit log records who created the chaos object, and the webhook's verdict.
 fn is_noted(runs: &Runs<'_>, name: &str) {
     let asked = runs.bed().asked().into_iter();
     let own = asked.filter(|it| it.verb == "create" && it.resource == "podchaos" && !it.dry);
     let mut own: Vec<_> = own.filter(|it| it.name == name).collect();
-    // Who was not answered in time has asked again, and was told that it is there.
+    // A request that timed out is retried, and the retry gets AlreadyExists.
     let made = own.iter().filter(|it| it.code == 201).count();
-    assert!(made <= 1, "{name} was made {made} times");
+    assert!(made <= 1, "{name} was created {made} times");
     own.sort_by_key(|it| it.code != 201);
-    let made = own.first().expect("it was asked for");
+    let made = own.first().expect("the audit log has a create request");
     assert_eq!(made.by, ACCOUNT);
     let said = |key: &str| made.said.get(key).map(String::as_str);
     assert_eq!(said("decision"), Some("Allow"), "{:?}", made.said);
     let worst = said("worst-case").unwrap_or_default();
-    let expected = format!("it may hit 1 of 3 pods of StatefulSet {PLACE}/{name}");
+    let expected = format!("it can hit 1 of 3 pods of StatefulSet {PLACE}/{name}");
     assert!(worst.starts_with(&expected), "{worst}");
 }
 
-/// The guards have logged each phase once, and its end with why.
+/// Asserts that the replicas logged each phase once, and `Closing` with the outcome and reason.
 fn is_logged(runs: &Runs<'_>, run: &Value) {
     let name = text(run, "/metadata/name");
     let whole = format!("ExperimentRun {PLACE}/{name}");
@@ -114,7 +119,7 @@ fn is_logged(runs: &Runs<'_>, run: &Value) {
     let mut lines: Vec<Value> = Vec::new();
     for log in logs {
         let read = log.lines().filter_map(|it| serde_json::from_str(it).ok());
-        let own = |it: &Value| it["message"] == "a run went on" && it["run"] == whole;
+        let own = |it: &Value| it["message"] == "ExperimentRun changed phase" && it["run"] == whole;
         lines.extend(read.filter(own));
     }
     let mut phases: Vec<&str> = lines.iter().map(|it| text(it, "/after")).collect();
@@ -129,7 +134,7 @@ fn is_logged(runs: &Runs<'_>, run: &Value) {
     assert_eq!(closing["reason"], run["status"]["reason"]);
 }
 
-/// People were told of what was not as planned, and of nothing else.
+/// Asserts that Warning Events were emitted only for what did not go as planned.
 fn is_in_events(runs: &Runs<'_>, run: &Value) {
     let name = text(run, "/metadata/name");
     let field =
@@ -154,19 +159,19 @@ fn is_in_events(runs: &Runs<'_>, run: &Value) {
     );
 }
 
-/// The numbers of a family that are told of an experiment and are not zero, by their outcome, over all guards.
+/// Sums an experiment's non-zero samples of a metric over all replicas, by `outcome` label.
 fn numbers(runs: &Runs<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
     let (family, own) = (format!("{family}{{"), format!("experiment=\"{name}\""));
     let mut all = BTreeMap::new();
     for replica in &runs.guarded.guards.each {
-        // What one does not tell now is looked for again.
+        // If a scrape fails, the caller retries.
         let page = replica.probe("/metrics").unwrap_or_default();
         let lines = page
             .lines()
             .filter(|it| it.starts_with(&family) && it.contains(&own));
         for line in lines {
-            let (labels, number) = line.rsplit_once(' ').expect("a number");
-            let number: f64 = number.trim().parse().expect("a number");
+            let (labels, number) = line.rsplit_once(' ').expect("the sample has a value");
+            let number: f64 = number.trim().parse().expect("the value is a number");
             let outcome = labels.split_once("outcome=\"").map_or("", |(_, rest)| rest);
             let outcome = outcome.split('"').next().unwrap_or_default();
             if number > 0.0 {
@@ -177,7 +182,8 @@ fn numbers(runs: &Runs<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
     all
 }
 
-/// The metrics say the same. What only the leader tells it tells at its next round.
+/// Waits until the metrics agree with the status. Leader-only metrics are updated on the leader's
+/// next pass.
 fn is_counted(runs: &Runs<'_>, run: &Value) {
     let (name, status) = (text(run, "/metadata/name"), &run["status"]);
     let outcome = text(run, "/status/outcome");
@@ -187,8 +193,10 @@ fn is_counted(runs: &Runs<'_>, run: &Value) {
         "InTime"
     };
     let hit = status["watch"]["hit"].as_array().map_or(0, Vec::len);
-    let hit = f64::from(u32::try_from(hit).expect("few"));
-    let ended: jiff::Timestamp = text(run, "/status/since").parse().expect("a time");
+    let hit = f64::from(u32::try_from(hit).expect("the count fits in a u32"));
+    let ended: jiff::Timestamp = text(run, "/status/since")
+        .parse()
+        .expect("status.since is a timestamp");
     let ended = ended.as_duration().as_secs_f64();
     let mut expected = vec![
         ("firebreak_runs_total", outcome, 1.0),

@@ -1,7 +1,8 @@
-//! Databases as tools keep applying them: what was added stays, and nothing flaps.
+//! Tests that injected backups survive, without flapping, when GitOps tools keep applying a
+//! database.
 //!
-//! Each way of writing is repeated many times with what an author has in their repository, which knows
-//! nothing of backups.
+//! Each write method is repeated many times with the manifest from the user's repository, which has
+//! no backup fields.
 
 use serde_json::{Value, json};
 
@@ -9,17 +10,17 @@ use crate::backup_dependencies::{ADDED, Given, PLACE, bare};
 use crate::harness::{Bed, Ended};
 use crate::support::installation;
 
-/// How often each way is repeated.
+/// Number of repetitions of each write method.
 const ROUNDS: usize = 20;
 
-/// A way to write a database again and again.
+/// A named method of writing a database repeatedly.
 type Way = (&'static str, fn(&Bed, &Value, usize) -> Ended);
 
 const WAYS: &[Way] = &[
     ("client-side apply", |bed, object, _| {
         send(bed, &["apply"], object)
     }),
-    ("server-side apply by two", |bed, object, round| {
+    ("server-side apply by two managers", |bed, object, round| {
         let manager = ["--field-manager=flux", "--field-manager=argo"][round % 2];
         send(bed, &["apply", "--server-side", manager], object)
     }),
@@ -47,17 +48,18 @@ fn patched(bed: &Bed, kind: &str, object: &Value, patch: &Value) -> Ended {
         .run()
 }
 
-/// A kind and its group, as kubectl takes them.
+/// Returns the object's resource as kubectl accepts it: `kind.version.group`.
 fn resource(object: &Value) -> String {
     let api = object["apiVersion"].as_str().unwrap();
     let (group, version) = api.split_once('/').unwrap();
     format!("{}.{version}.{group}", object["kind"].as_str().unwrap())
 }
 
-/// Kinds of which one is given a section, one a list, and one a reference.
+/// One kind for each shape of injection: a section, a list and a reference.
 const KINDS: [&str; 3] = ["PerconaXtraDBCluster", "Cluster", "MariaDB"];
 
-/// What is stored, asked for without `kubectl`: that would take as long as the round before it.
+/// Gets the stored object directly from the API, because kubectl would take as long as the write
+/// itself.
 fn stored(bed: &Bed, object: &Value) -> Value {
     let [version, kind, name] = [
         &object["apiVersion"],
@@ -78,7 +80,7 @@ fn remove(bed: &Bed, object: &Value) {
         .succeeds();
 }
 
-/// That an object is as it was when it was first given backups.
+/// Asserts that an object has not changed since backups were first injected.
 fn is_same(what: &str, before: &Value, after: &Value) {
     assert_eq!(after["spec"], before["spec"], "{what}");
     for key in ["generation", "uid"] {
@@ -88,7 +90,7 @@ fn is_same(what: &str, before: &Value, after: &Value) {
 
 pub(crate) fn backups_stay_whoever_writes_the_database(bed: &Bed) {
     let given = Given::start(bed);
-    println!("kind | way | rounds | generation");
+    println!("kind | method | rounds | generation");
     for object in KINDS.map(|kind| bare(kind, "cluster1")) {
         for (way, write) in WAYS {
             let what = format!("{} by {way}", object["kind"]);
@@ -98,7 +100,7 @@ pub(crate) fn backups_stay_whoever_writes_the_database(bed: &Bed) {
                 "create"
             };
             let ended = match *way {
-                "server-side apply by two" => write(bed, &object, 0),
+                "server-side apply by two managers" => write(bed, &object, 0),
                 _ => send(bed, &[begin], &object),
             };
             assert_eq!(ended.code, Some(0), "{what}: {}", ended.told());
@@ -118,7 +120,7 @@ pub(crate) fn backups_stay_whoever_writes_the_database(bed: &Bed) {
     drop(given);
 }
 
-/// A chart that holds the database, upgraded again and again.
+/// Installs a chart that contains the database, and upgrades it repeatedly.
 fn by_helm(bed: &Bed, object: &Value) {
     let chart = bed.folder().join("database");
     let templates = chart.join("templates");

@@ -1,5 +1,5 @@
-//! Installing, upgrading and removing for real: one file, kustomize, Helm; what the account may do; and
-//! that the cluster goes on while nobody answers.
+//! Tests installing, upgrading and uninstalling with the single manifest, kustomize and Helm, the
+//! ServiceAccount's permissions, and that the cluster keeps working while the webhook is down.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::support::installation::{
 
 const CONFIGURATION: &str = "validatingwebhookconfiguration";
 
-/// A Job, with these labels.
+/// Returns the manifest of a Job with the given labels.
 fn job(name: &str, labels: &str) -> String {
     format!(
         "apiVersion: batch/v1\nkind: Job\nmetadata: {{name: {name}, namespace: install, labels: {labels}}}\n\
@@ -29,28 +29,32 @@ pub(crate) fn one_file_installs_everything_and_removes_it(bed: &Bed) {
     let before = ours(bed);
     bed.kubectl(&["apply", "-f", &file]).succeeds();
     let again = bed.kubectl(&["apply", "-f", &file]).succeeds();
-    // kubectl replaces the selector of a budget as a whole, and calls it configured every time.
+    // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
+    // "configured".
     let budget = "poddisruptionbudget.policy/firebreak configured";
     let changed: Vec<&str> = again
         .lines()
         .filter(|it| !it.ends_with(" unchanged") && *it != budget)
         .collect();
     assert!(changed.is_empty(), "{changed:?}");
-    until("the role is filled, and its pods are made", || {
-        let role = bed.kubectl(&["get", "clusterrole", "firebreak"]).json();
-        let pods = bed
-            .kubectl(&["get", "pods", "--namespace=firebreak"])
-            .json();
-        let filled = role["rules"]
-            .as_array()
-            .is_some_and(|rules| rules.len() > 10);
-        let made = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
-        if filled && made {
-            Ok(())
-        } else {
-            Err(format!("{role}\n{pods}"))
-        }
-    });
+    until(
+        "the ClusterRole is aggregated and the pods are created",
+        || {
+            let role = bed.kubectl(&["get", "clusterrole", "firebreak"]).json();
+            let pods = bed
+                .kubectl(&["get", "pods", "--namespace=firebreak"])
+                .json();
+            let filled = role["rules"]
+                .as_array()
+                .is_some_and(|rules| rules.len() > 10);
+            let made = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
+            if filled && made {
+                Ok(())
+            } else {
+                Err(format!("{role}\n{pods}"))
+            }
+        },
+    );
     remove(bed);
     let after = ours(bed);
     let left: Vec<&String> = after.difference(&before).collect();
@@ -63,8 +67,8 @@ pub(crate) fn the_cluster_goes_on_and_starts_anew_while_nobody_answers(bed: &Bed
     bed.nodes();
     bed.namespace("install");
     bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    // The API server learns of a configuration a moment after it is stored.
-    until("what says that it is chaos waits for an answer", || {
+    // The API server picks up a webhook configuration shortly after it is stored.
+    until("a Job labelled as chaos needs the webhook", || {
         let declared = job("declared", "{chaos-type: x}");
         let ended = bed
             .kubectl(&["create", "--dry-run=server", "-f", "-"])
@@ -95,10 +99,10 @@ pub(crate) fn the_cluster_goes_on_and_starts_anew_while_nobody_answers(bed: &Bed
     bed.kubectl(&["taint", "node", "--all", "install-"])
         .succeeds();
     starts_anew(bed);
-    // And so it is taken out of the way.
+    // Deleting the webhook configuration disables the webhook.
     bed.kubectl(&["delete", CONFIGURATION, "firebreak"])
         .succeeds();
-    until("nothing is judged any more", || {
+    until("the webhook is no longer called", || {
         let ended = bed
             .kubectl(&["create", "--dry-run=server", "-f", "-"])
             .input(policy)
@@ -113,7 +117,8 @@ pub(crate) fn the_cluster_goes_on_and_starts_anew_while_nobody_answers(bed: &Bed
     bed.forget("install");
 }
 
-/// All nodes and all of us are gone, the configuration is in etcd, and the cluster comes up.
+/// Checks that the cluster comes back after all nodes and firebreak pods are lost, with the webhook
+/// configuration still in etcd.
 fn starts_anew(bed: &Bed) {
     let own = "--namespace=firebreak";
     let ours = || {
@@ -132,7 +137,7 @@ fn starts_anew(bed: &Bed) {
         .succeeds();
     bed.control_plane().start_workers();
     bed.nodes();
-    until("our pods are made anew", || {
+    until("the firebreak pods are recreated", || {
         let now = ours();
         let made = now.len() >= 2 && !now.iter().any(|it| before.contains(it));
         if made {
@@ -164,14 +169,17 @@ pub(crate) fn webhooks_go_with_the_namespace_that_owns_them(bed: &Bed) {
     bed.kubectl(&patch).succeeds();
     bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     bed.forget("firebreak");
-    until("the garbage collector removes them", || {
-        let ended = bed.kubectl(&["get", CONFIGURATION, "firebreak"]).run();
-        if ended.err.contains("NotFound") {
-            Ok(())
-        } else {
-            Err(ended.told())
-        }
-    });
+    until(
+        "the garbage collector deletes the webhook configuration",
+        || {
+            let ended = bed.kubectl(&["get", CONFIGURATION, "firebreak"]).run();
+            if ended.err.contains("NotFound") {
+                Ok(())
+            } else {
+                Err(ended.told())
+            }
+        },
+    );
     remove(bed);
 }
 
@@ -241,12 +249,16 @@ pub(crate) fn the_account_may_do_what_it_needs_and_no_more(bed: &Bed) {
         &["get", "configmaps", everywhere],
     ];
     bed.define_kinds();
-    until("the role is filled", || allowed(bed, may[0]));
+    until("the ClusterRole is aggregated", || allowed(bed, may[0]));
     for right in may {
-        until("a right", || allowed(bed, right));
+        until("the permission is granted", || allowed(bed, right));
     }
     for right in may_not {
-        assert!(allowed(bed, right).is_err(), "it may {}", right.join(" "));
+        assert!(
+            allowed(bed, right).is_err(),
+            "unexpected permission: {}",
+            right.join(" ")
+        );
     }
     remove(bed);
     bed.define_kinds();
@@ -267,7 +279,7 @@ fn allowed(bed: &Bed, right: &[&str]) -> Result<(), String> {
 /// Objects, by kind and name.
 type Objects = BTreeMap<(String, String), Value>;
 
-/// What Helm makes of the chart, with these values.
+/// Renders the Helm chart with the given values.
 fn rendered(bed: &Bed, values: &[&str]) -> Objects {
     let chart = path("manifests/chart");
     let version = bed.kubectl(&["version"]).json()["serverVersion"]["gitVersion"].clone();
@@ -280,10 +292,12 @@ fn rendered(bed: &Bed, values: &[&str]) -> Objects {
 
 fn deployment(objects: &mut Objects) -> &mut Value {
     let name = ("Deployment".to_owned(), "firebreak".to_owned());
-    objects.get_mut(&name).expect("a Deployment")
+    objects
+        .get_mut(&name)
+        .expect("the objects include the Deployment")
 }
 
-/// Takes the annotations of the pods out of it, by which they are replaced.
+/// Removes and returns the pod template annotations, which trigger a rollout when they change.
 fn annotations(objects: &mut Objects) -> Value {
     deployment(objects)["spec"]["template"]["metadata"]["annotations"].take()
 }
@@ -295,10 +309,10 @@ fn the_chart_is_the_same(bed: &Bed) {
     let mut chart = rendered(bed, &[]);
     let before = annotations(&mut chart);
     assert_eq!(chart, own);
-    // The program reads its configuration when it starts.
+    // firebreak reads its configuration only at startup, so a change has to roll the pods.
     let after = annotations(&mut rendered(bed, &["--set=config.log.level=debug"]));
     assert_ne!(after, before);
-    // A node has each port once: a pod more than there are nodes would wait for ever.
+    // A host port can be bound once per node, so a surge pod could stay pending forever.
     let mut on_hosts = rendered(bed, &["--set=hostNetwork=true"]);
     let pace = &deployment(&mut on_hosts)["spec"]["strategy"]["rollingUpdate"];
     let one_by_one = serde_json::json!({"maxSurge": 0.0, "maxUnavailable": 1.0});

@@ -1,7 +1,8 @@
-//! A guard that is away, or slow, must not make a tool kill again.
+//! Tests that an unavailable or slow webhook cannot make a chaos tool kill repeatedly.
 //!
-//! Chaos Mesh injects first and saves whom it hit afterwards. Where that save is refused, it knows of
-//! nobody, selects again and kills again. So no write of its controller waits for the guard.
+//! Chaos Mesh injects first and records its targets afterwards. If that update is rejected, it has
+//! no record of them, selects new targets and kills again. So no write of its controller may wait
+//! for the webhook.
 
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -18,25 +19,25 @@ use crate::harness::{Bed, until};
 
 const PLACE: &str = "kill-loop";
 const CONTROLLER: (&str, &str) = ("chaos-mesh", "chaos-controller-manager");
-/// How often the stand-in tries before it gives up. The real one does not.
+/// Number of attempts before the fake controller gives up. The real one never does.
 const ROUNDS: usize = 5;
-/// A write that waits for the guard takes half a minute here, after which the API server goes on without it; one that does
-/// not may take a while on a busy machine.
+/// Webhook timeout in seconds. A write that waits for the webhook takes this long before the API
+/// server continues without it. It is long because other writes can also be slow on a busy machine.
 const WAITS: u64 = 30;
 const HELD_UP: Duration = Duration::from_secs(WAITS - 1);
-/// The webhook that could hold up such writes.
+/// Name of the webhook that could block the controller's writes.
 const UPDATES: &str = "update.chaos.firebreak.dev";
 
-/// Chaos Mesh's controller, as far as one pod-kill goes.
+/// Fake Chaos Mesh controller that handles a single pod-kill.
 struct Controller {
     chaos: Api<DynamicObject>,
     pods: Api<Pod>,
 }
 
-/// What a run of the controller did.
+/// Record of what the controller did.
 #[derive(Default)]
 struct Story {
-    /// The uids of the pods that it killed.
+    /// UIDs of the killed pods.
     killed: BTreeSet<String>,
     refused: Vec<String>,
     slowest: Duration,
@@ -55,7 +56,7 @@ impl Controller {
         }
     }
 
-    /// Reconciles until all is saved, over and over when it is not.
+    /// Reconciles until the status is saved, retrying on errors.
     async fn run(&self, name: &str) -> Story {
         let mut story = Story::default();
         for _ in 0..ROUNDS {
@@ -67,7 +68,8 @@ impl Controller {
         story
     }
 
-    /// One round, in the order of the real one: it injects before it saves what it injected.
+    /// Reconciles once, in the same order as the real controller: it injects, then saves the
+    /// records.
     async fn reconcile(&self, name: &str, story: &mut Story) -> kube::Result<()> {
         let mut object = self.chaos.get(name).await?;
         if object.metadata.finalizers.is_none() {
@@ -87,7 +89,10 @@ impl Controller {
                 .killed
                 .contains(pod.metadata.uid.as_deref().unwrap_or_default())
         };
-        let victim = alive.into_iter().find(fresh).expect("a pod to kill");
+        let victim = alive
+            .into_iter()
+            .find(fresh)
+            .expect("a pod is left to kill");
         let pod = victim.metadata.name.unwrap_or_default();
         self.pods.delete(&pod, &DeleteParams::default()).await?;
         story.killed.extend(victim.metadata.uid);
@@ -96,7 +101,7 @@ impl Controller {
         Ok(())
     }
 
-    /// Lets the object go, as when recovery is done.
+    /// Removes the finalizer, as the controller does after recovery.
     async fn release(&self, name: &str, story: &mut Story) -> kube::Result<()> {
         let mut object = self.chaos.get(name).await?;
         object.metadata.finalizers = None;
@@ -134,7 +139,7 @@ fn pod_kill(name: &str) -> Value {
     })
 }
 
-/// The cluster in which it happens, and an experiment that was let through.
+/// Creates the target StatefulSet and an already admitted experiment.
 fn scene(bed: &Bed, name: &str) {
     bed.define_kinds();
     bed.nodes();
@@ -153,8 +158,8 @@ fn create(bed: &Bed, object: &Value) -> Result<(), String> {
     }
 }
 
-/// What happens while the guard is in this mode: the controller saves all it does, once; people's new
-/// experiments are refused; and whatever is there can be deleted.
+/// Checks that, with the load balancer in `mode`, the controller kills once and saves every update,
+/// new experiments by users are rejected, and the existing one can be deleted.
 fn with_a_guard_that(bed: &Bed, mode: Mode) {
     scene(bed, "kill");
     let controller = Controller::new(bed);
@@ -164,16 +169,25 @@ fn with_a_guard_that(bed: &Bed, mode: Mode) {
     let mut all: Vec<Value> = files.into_iter().flat_map(registrations).collect();
     let webhooks = all[0]["webhooks"].as_array_mut().unwrap();
     let updates = webhooks.iter_mut().find(|it| it["name"] == UPDATES);
-    updates.expect("it is shipped")["timeoutSeconds"] = json!(WAITS);
+    updates.expect("the update webhook is shipped")["timeoutSeconds"] = json!(WAITS);
     let _registered = bed.register(all, guard.balancer.port(), authority);
     guard.balancer.set_mode(mode);
 
     let story = bed.wait(controller.run("kill"));
     assert!(story.refused.is_empty(), "{:?}", story.refused);
-    assert_eq!(story.killed.len(), 1, "it killed more than one");
-    assert!(story.slowest < HELD_UP, "a save took {:?}", story.slowest);
+    assert_eq!(
+        story.killed.len(),
+        1,
+        "the controller must kill exactly one pod"
+    );
+    assert!(
+        story.slowest < HELD_UP,
+        "an update took {:?}",
+        story.slowest
+    );
 
-    let refusal = create(bed, &pod_kill("another")).expect_err("nobody could judge it");
+    let refusal = create(bed, &pod_kill("another"))
+        .expect_err("creation must fail while the webhook is down");
     assert!(refusal.contains("failed calling webhook"), "{refusal}");
 
     let place = format!("--namespace={PLACE}");
@@ -181,8 +195,12 @@ fn with_a_guard_that(bed: &Bed, mode: Mode) {
     bed.kubectl(&delete).by("engineer").succeeds();
     let mut story = Story::default();
     bed.wait(controller.release("kill", &mut story))
-        .expect("its finalizer goes");
-    assert!(story.slowest < HELD_UP, "its end took {:?}", story.slowest);
+        .expect("the finalizer is removed");
+    assert!(
+        story.slowest < HELD_UP,
+        "removing the finalizer took {:?}",
+        story.slowest
+    );
     until("the experiment is gone", || {
         let get = bed.kubectl(&["get", "podchaos", "kill", &place]).run();
         if get.err.contains("NotFound") {
@@ -202,7 +220,8 @@ pub(crate) fn a_guard_that_never_answers_holds_up_no_controller(bed: &Bed) {
     with_a_guard_that(bed, Mode::Hold);
 }
 
-/// Shows that the others could fail: a registration that fails closed on every update kills again.
+/// Control case that shows that the other tests can fail: a webhook that fails closed on every
+/// update causes repeated kills.
 pub(crate) fn a_registration_that_fails_closed_on_updates_would_kill_again(bed: &Bed) {
     scene(bed, "kill");
     let controller = Controller::new(bed);
@@ -215,7 +234,8 @@ pub(crate) fn a_registration_that_fails_closed_on_updates_would_kill_again(bed: 
     }
     naive[0]["webhooks"].as_array_mut().unwrap().truncate(2);
     let registered = bed.register(naive, guard.balancer.port(), Some(&guard.authority));
-    // The finalizer is there before the guard goes: what fails is the save of whom it hit.
+    // Add the finalizer before the webhook goes down, so that the failing update is the one that
+    // saves the records.
     let mut object = bed.wait(controller.chaos.get("kill")).unwrap();
     object.metadata.finalizers = Some(vec!["chaos-mesh/records".to_owned()]);
     bed.wait(controller.save(object, &mut Story::default()))

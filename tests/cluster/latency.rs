@@ -1,6 +1,8 @@
-//! `cargo test --release --test cluster -- latency`: how long the API server takes to create a chaos object
-//! with nobody in its admission chain, with a ValidatingAdmissionPolicy that says what can be said in one,
-//! and with the guard. They take turns, so that what is claimed from it is a ratio of neighbours.
+//! Latency benchmark: `cargo test --release --test cluster -- latency`.
+//!
+//! Measures how long the API server takes to create a chaos object with no admission check, with a
+//! ValidatingAdmissionPolicy that checks as much as one can, and with firebreak. The arms are
+//! interleaved, so that the reported ratios compare measurements taken close together.
 
 use std::time::{Duration, Instant};
 
@@ -18,16 +20,17 @@ use crate::harness::webhook::registrations;
 use crate::harness::{Bed, within};
 use crate::support::guarded::LONG;
 
-/// So many turns each arm has, and so many objects are created in one by one client, or by many.
+/// Number of rounds per arm. The next constants give the objects that each client creates per
+/// round, alone and as one of many.
 const TURNS: usize = 3;
 const BY_ONE: usize = 100;
 const BY_EACH_OF_MANY: usize = 20;
 const MANY: usize = 50;
 
-/// The port at which guards are called, and the authority of their certificates.
+/// Port of the webhook, and the CA of its serving certificates.
 type Way = (u16, String);
 
-/// What is in the admission chain.
+/// Contents of the admission chain.
 #[derive(Clone, Copy, PartialEq)]
 enum Chain {
     Nobody,
@@ -35,16 +38,17 @@ enum Chain {
     Guard,
 }
 
-/// What is compared: its name, what is in the chain, and whether what is created is stored.
+/// Benchmark arms: name, admission chain, and whether the objects are stored.
 const ARMS: [(&str, Chain, bool); 5] = [
-    ("nobody, dry run", Chain::Nobody, false),
+    ("no admission, dry run", Chain::Nobody, false),
     ("ValidatingAdmissionPolicy, dry run", Chain::Policy, false),
     ("firebreak, dry run", Chain::Guard, false),
-    ("nobody, stored", Chain::Nobody, true),
+    ("no admission, stored", Chain::Nobody, true),
     ("firebreak, stored and reserved", Chain::Guard, true),
 ];
 
-/// How long an experiment may last, and where: what both can say.
+/// Limits the duration of experiments in the benchmark's namespaces, which both kinds of policy can
+/// express.
 const OURS: &str = "
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -75,11 +79,11 @@ spec:
   matchResources: {namespaceSelector: {matchLabels: {latency: measured}}}
 "#;
 
-/// By what each of them is told from the other when it denies.
+/// Substrings that identify which of the two policies denied a request.
 const OUR_WORD: &str = "DurationExceeded";
 const OTHERS_WORD: &str = "longer than an hour";
 
-/// Measures, and says what it found.
+/// Runs the benchmark and prints the results.
 pub(crate) fn run(bed: &Bed) {
     bed.define_kinds();
     bed.nodes();
@@ -92,44 +96,45 @@ pub(crate) fn run(bed: &Bed) {
         bed.all_ready(&place(client), "ledger", 2);
     }
     bed.apply(OURS);
-    // Who takes our authority out again and again is left in peace, so it is told with each registration.
-    let servers = Authority::new("firebreak bed: guards");
+    // firebreak backs off from restoring a CA bundle that keeps being removed, so each registration
+    // includes it.
+    let servers = Authority::new("firebreak test: webhook CA");
     let settings = Settings {
         servers: Some(&servers),
         ..Settings::default()
     };
     let guards = bed.serve_behind(Balancer::new(Vec::new()), 2, &settings);
     let way = (guards.balancer.port(), servers.pem());
-    println!("clients | what | median | p99 | a second | median against nobody | refused");
+    println!("clients | arm | median | p99 | per second | median vs. no admission | denied");
     for clients in [1, MANY] {
         compare(bed, &way, clients);
     }
     drop(guards);
 }
 
-/// The namespace of a client.
+/// Returns the namespace of a client.
 fn place(client: usize) -> String {
     format!("latency-{client}")
 }
 
-/// What was measured of an arm: how long each creation took, and all of them.
+/// Measurements of one arm: the latency of each creation and the total time.
 #[derive(Default)]
 struct Measured {
     each: Vec<Duration>,
-    /// Those that were refused because their reservation took too long.
+    /// Number of requests that were denied because their reservation timed out.
     refused: usize,
     all: Duration,
 }
 
 impl Measured {
-    /// So many in a hundred took no longer, in milliseconds.
+    /// Returns a latency percentile in milliseconds.
     fn percentile(&self, percent: usize) -> f64 {
         let at = (self.each.len() * percent / 100).min(self.each.len() - 1);
         self.each[at].as_secs_f64() * 1e3
     }
 
     fn a_second(&self) -> f64 {
-        let count = u32::try_from(self.each.len()).expect("thousands");
+        let count = u32::try_from(self.each.len()).expect("the count fits in a u32");
         f64::from(count) / self.all.as_secs_f64()
     }
 }
@@ -162,7 +167,7 @@ fn compare(bed: &Bed, way: &Way, clients: usize) {
 }
 
 impl Chain {
-    /// Has this in the chain while something is done.
+    /// Runs `work` with this admission chain in effect.
     fn during<T>(self, bed: &Bed, (port, authority): &Way, done: impl FnOnce() -> T) -> T {
         let files = || registrations("webhooks.yaml");
         let registered =
@@ -170,13 +175,13 @@ impl Chain {
         if self == Self::Policy {
             bed.apply(THEIRS);
         }
-        within(LONG, "what is in the chain is what is to be", || {
+        within(LONG, "the admission chain is in effect", || {
             let create = ["create", "--dry-run=server", "-f", "-"];
             let ended = bed
                 .kubectl(&create)
                 .input(chaos("long", 0, "2h").to_string())
                 .run();
-            // What was in the chain before may still answer for a moment.
+            // The previous chain may stay in effect briefly.
             let denied = [OTHERS_WORD, OUR_WORD].map(|word| ended.err.contains(word));
             let expected = [self == Self::Policy, self == Self::Guard];
             if denied == expected && (ended.code == Some(0)) == (self == Self::Nobody) {
@@ -194,7 +199,7 @@ impl Chain {
     }
 }
 
-/// A pod-kill in the namespace of a client.
+/// Returns a pod-failure in the namespace of a client.
 fn chaos(name: &str, client: usize, duration: &str) -> Value {
     let place = place(client);
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -203,7 +208,7 @@ fn chaos(name: &str, client: usize, duration: &str) -> Value {
             "selector": {"namespaces": [place], "labelSelectors": {"app": "ledger"}}}})
 }
 
-/// Every client creates its objects one after the other, all clients at once; then they are deleted.
+/// Runs all clients concurrently, each creating its objects sequentially, then deletes the objects.
 fn creations(bed: &Bed, clients: usize, (stored, turn): (bool, usize)) -> Measured {
     let apis = apis(bed, clients);
     let count = if clients == 1 {
@@ -240,19 +245,20 @@ async fn one_client(
     let mut refused = 0;
     for number in 0..count {
         let object = chaos(&format!("turn-{turn}-{number}"), client, "5m");
-        let object = serde_json::from_value(object).expect("an object");
+        let object = serde_json::from_value(object).expect("the object is valid");
         let begun = Instant::now();
         match api.create(&how, &object).await {
             Ok(_) => each.push(begun.elapsed()),
-            // Fifty at once on a machine that is busy otherwise: what waits too long is refused, and said.
+            // With 50 clients on a busy machine, reservations can time out. Those denials are
+            // counted and reported.
             Err(Error::Api(status)) if status.message.contains("ReservationFailed") => refused += 1,
-            Err(error) => panic!("it is not admitted: {error}"),
+            Err(error) => panic!("failed to create PodChaos: {error}"),
         }
     }
     (each, refused)
 }
 
-/// Where each client creates.
+/// Returns the PodChaos API for each client's namespace.
 fn apis(bed: &Bed, clients: usize) -> Vec<Api<DynamicObject>> {
     let kind = GroupVersionKind::gvk("chaos-mesh.org", "v1alpha1", "PodChaos");
     let resource = ApiResource::from_gvk_with_plural(&kind, "podchaos");
@@ -260,9 +266,11 @@ fn apis(bed: &Bed, clients: usize) -> Vec<Api<DynamicObject>> {
     (0..clients).map(api).collect()
 }
 
-/// Deletes what was created once it was seen (what comes and goes between two looks stays reserved until it
-/// cannot come any more), and waits until nothing is reserved. A collection at a time: kubectl would delete
-/// a thousand objects one by one, and five a second.
+/// Deletes the created objects and waits until all reservations are released.
+///
+/// Waits first until every object has been observed, because one that comes and goes between two
+/// observations stays reserved until its reservation expires. Deletes whole collections, because
+/// kubectl would delete a thousand objects one by one, at five per second.
 fn forget(bed: &Bed, apis: &[Api<DynamicObject>]) {
     let ledgers = || {
         let get = ["get", "blastledgers", "--namespace=firebreak"];
@@ -273,7 +281,7 @@ fn forget(bed: &Bed, apis: &[Api<DynamicObject>]) {
         let all = ledger["spec"]["reservations"].as_array();
         all.is_some_and(|all| all.iter().any(|it| it["state"] != "Confirmed"))
     };
-    within(LONG, "what was created is seen", || {
+    within(LONG, "all reservations are confirmed", || {
         match ledgers().iter().filter(|it| waits(it)).count() {
             0 => Ok(()),
             waiting => Err(waiting),
@@ -282,10 +290,12 @@ fn forget(bed: &Bed, apis: &[Api<DynamicObject>]) {
     bed.wait(join_all(apis.iter().map(|api| async {
         let (all, every) = (DeleteParams::default(), ListParams::default());
         let deleted = api.delete_collection(&all, &every).await;
-        deleted.expect("they are deleted");
+        deleted.expect("the objects are deleted");
     })));
-    within(LONG, "nothing is reserved", || match ledgers().len() {
-        0 => Ok(()),
-        left => Err(left),
+    within(LONG, "all reservations are released", || {
+        match ledgers().len() {
+            0 => Ok(()),
+            left => Err(left),
+        }
     });
 }

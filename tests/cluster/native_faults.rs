@@ -1,5 +1,5 @@
-//! What firebreak does by itself to things that were there before: they are as they were once a run is over, however
-//! it ended.
+//! Tests native faults that change existing objects: the objects are restored when the run ends,
+//! whatever its outcome.
 
 use std::thread;
 use std::time::Duration;
@@ -11,10 +11,10 @@ use crate::harness::{Bed, Beside, stays, until};
 use crate::support::guarded::{PLACE, PODS};
 use crate::support::runs::{RUN_UID, Runs, text};
 
-/// The label of what a run has changed.
+/// Label on an object that a run has changed.
 const CHANGED_BY: &str = "firebreak.dev/changed-by";
 
-/// Long enough to see what there is meanwhile, on any machine.
+/// Fault duration that is long enough to observe the fault on any machine.
 const WHILE: &str = "60s";
 
 const PASSED: (&str, &str) = ("Passed", "Recovered");
@@ -24,15 +24,17 @@ fn fewer(lasts: &str) -> Value {
     json!({"native": {"scale": {"by": 1, "duration": lasts}}})
 }
 
-/// A workload: how many replicas it wants, and by which run it was changed.
+/// Returns a workload's `spec.replicas` and the UID of the run that changed it.
 fn wanted(bed: &Bed, (plural, name): (&str, &str)) -> (Value, Value) {
     let path = format!("/apis/apps/v1/namespaces/{PLACE}/{plural}/{name}");
-    let mut it = bed.request(("GET", &path), None).expect("it is there");
+    let mut it = bed
+        .request(("GET", &path), None)
+        .expect("the workload exists");
     let mark = it["metadata"]["labels"][CHANGED_BY].take();
     (it["spec"]["replicas"].take(), mark)
 }
 
-/// Looks whether a run has taken away the pods that it named, and no others, and brings them back.
+/// Checks that a run removes exactly the pinned pods, and restores them afterwards.
 fn has_fewer_for_a_while(runs: &Runs<'_>, of: (&str, &str), ended: (&str, &str)) {
     let name = of.1;
     let run = runs.reaches(name, &["Active"]);
@@ -43,7 +45,9 @@ fn has_fewer_for_a_while(runs: &Runs<'_>, of: (&str, &str), ended: (&str, &str))
         "{name}"
     );
     let left = runs.pods(name);
-    let before = run["status"]["before"].as_array().expect("its members");
+    let before = run["status"]["before"]
+        .as_array()
+        .expect("status.before lists the members");
     let is_gone = |it: &&Value| left.iter().all(|(_, uid)| uid != text(it, "/uid"));
     let gone: Vec<&Value> = before
         .iter()
@@ -70,7 +74,10 @@ pub(crate) fn a_workload_has_fewer_pods_for_a_while(runs: &Runs<'_>) {
         let mut it = stateful_set(PLACE, name, PODS);
         it["kind"] = json!("Deployment");
         for field in ["podManagementPolicy", "serviceName"] {
-            it["spec"].as_object_mut().expect("a spec").remove(field);
+            it["spec"]
+                .as_object_mut()
+                .expect("the spec is an object")
+                .remove(field);
         }
         runs.bed().apply(it.to_string());
         let mut spec = fewer(WHILE);
@@ -103,12 +110,12 @@ pub(crate) fn what_a_run_has_changed_that_is_gone_is_put_back(runs: &Runs<'_>) {
     );
 }
 
-/// Plays the nodes of pods that KWOK leaves alone, until this is dropped.
+/// Simulates the kubelet for the pods that KWOK ignores, until the result is dropped.
 fn slow_nodes(bed: &Bed) -> Beside {
     let client = bed.admin_client();
     bed.beside(async move {
         loop {
-            // What fails is tried again.
+            // Errors are retried on the next iteration.
             drop(slow_pods(&client).await);
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
@@ -121,7 +128,7 @@ pub(crate) fn a_node_is_put_under_load_and_relieved(bed: &Bed) {
     let stress = json!({"duration": "10m", "image": "example/stress:1",
         "command": ["stress-ng", "--cpu", "1"], "limits": {"cpu": "1", "memory": "64Mi"}});
     bed.stateful_set(PLACE, name, PODS);
-    // Without it the pod of the Job waits for its node, and does nothing yet.
+    // Without the scheduler, the Job's pod stays pending and generates no load yet.
     bed.control_plane().kill("kube-scheduler");
     let workload = json!({"kind": "StatefulSet", "name": name});
     let spec = json!({"native": {"stress": stress}, "workload": workload});
@@ -130,18 +137,18 @@ pub(crate) fn a_node_is_put_under_load_and_relieved(bed: &Bed) {
     let run = runs.reaches(name, &["Injecting"]);
     let label = format!("{RUN_UID}={}", text(&run, "/metadata/uid"));
     let list = format!("/api/v1/namespaces/{PLACE}/pods?labelSelector={label}");
-    let load = || bed.list(&list).pop().ok_or("there is none");
-    let waiting = until("its pod waits", load);
+    let load = || bed.list(&list).pop().ok_or("no stress pod exists");
+    let waiting = until("the stress pod is pending", load);
     let path = format!(
         "/api/v1/namespaces/{PLACE}/pods/{}",
         text(&waiting, "/metadata/name")
     );
     let slow = json!({"metadata": {"annotations": {TAKES_ITS_TIME: "true"}}});
     bed.request(("PATCH", &path), Some(&slow))
-        .expect("it is there");
+        .expect("the stress pod is patched");
     let _nodes = slow_nodes(bed);
     stays(Duration::from_secs(5), || {
-        let phase = runs.until(name, "is seen", |_| true).phases.pop();
+        let phase = runs.until(name, "is observed", |_| true).phases.pop();
         if phase.as_deref() == Some("Injecting") {
             Ok(())
         } else {
@@ -150,7 +157,7 @@ pub(crate) fn a_node_is_put_under_load_and_relieved(bed: &Bed) {
     });
     bed.control_plane().launch("kube-scheduler");
     let run = runs.reaches(name, &["Active"]);
-    let spec = load().expect("it is there")["spec"].take();
+    let spec = load().expect("the stress pod exists")["spec"].take();
     assert_eq!(spec["nodeName"], run["status"]["pinned"][0]["node"]);
     assert_eq!(
         spec["containers"][0]["resources"]["limits"],

@@ -1,5 +1,6 @@
-//! What ValidatingAdmissionPolicies can say of the policies that are shipped (`benches/peers`), and what the guard
-//! says of the same objects. An API server asks the former first and tells of one denial, so they take turns.
+//! Compares firebreak with ValidatingAdmissionPolicies that approximate the shipped policies
+//! (`benches/peers`). The API server evaluates those before webhooks and reports only one denial,
+//! so the two are installed one at a time.
 
 use std::fs;
 
@@ -10,7 +11,7 @@ use crate::harness::replicas::Settings;
 use crate::harness::{Bed, within};
 use crate::support::guarded::{Guarded, LONG, PLACE, PODS, chaos};
 
-/// Manifests that are there for a while.
+/// Applied manifests, which are deleted on drop.
 struct Applied<'a>(&'a Bed, String);
 
 impl<'a> Applied<'a> {
@@ -19,7 +20,7 @@ impl<'a> Applied<'a> {
         Self(bed, text.to_owned())
     }
 
-    /// What a ValidatingAdmissionPolicy can say of a file in `policies`.
+    /// Applies the ValidatingAdmissionPolicy that approximates a file in `policies`.
     fn peer(bed: &'a Bed, name: &str) -> Self {
         let root = env!("CARGO_MANIFEST_DIR");
         let path = format!("{root}/benches/peers/{name}.yaml");
@@ -34,8 +35,8 @@ impl Drop for Applied<'_> {
     }
 }
 
-/// Waits until an object is denied with this word, or admitted where there is none. What was there before
-/// may still answer for a moment, and what is new not yet.
+/// Waits until an object is denied with the given message, or admitted if there is none. Policy
+/// changes take effect after a short delay.
 fn is_answered(bed: &Bed, object: &Value, denied: Option<&str>) {
     within(LONG, &format!("{denied:?} for {object}"), || {
         let create = ["create", "--dry-run=server", "-f", "-"];
@@ -58,7 +59,7 @@ fn with(mut object: Value, pointer: &str, value: Value) -> Value {
     object
 }
 
-/// An object of another kind that says this, and hits the same for as long.
+/// Returns an object of another kind with these spec fields, and the same selector and duration.
 fn of_kind(kind: &str, says: &Value) -> Value {
     let mut object = with(chaos("peer", 1), "/kind", json!(kind));
     let spec = object["spec"].as_object_mut().unwrap();
@@ -93,7 +94,7 @@ pub(crate) fn what_stands_in_the_text_both_deny_and_what_comes_of_it_the_guard_a
     }
 }
 
-/// Objects, and what a policy says to each; nothing where it lets them.
+/// Objects, each with its expected denial, or `None` if it is admitted.
 type Said = Vec<(Value, Option<&'static str>)>;
 
 fn by_default() -> Said {
@@ -116,7 +117,7 @@ fn by_default() -> Said {
     ]
 }
 
-/// The first that is not kept is told, so that each object keeps those before.
+/// Only the first failed validation is reported, so each object passes the earlier ones.
 fn strictly() -> Said {
     let labelled = |object: Value| {
         let label = json!({"firebreak.dev/chaos": "allowed"});
@@ -124,7 +125,8 @@ fn strictly() -> Said {
     };
     let mistake = json!({"action": "mistake", "volumePath": "/data"});
     let places = json!([PLACE, "default"]);
-    // Whether it is the hour is told by the clock; that the day's is asked for is told by a night that is too long.
+    // The result of a time window depends on the clock, so use a duration that always extends past
+    // it.
     let overnight = with(chaos("peer", 1), "/spec/duration", json!("20h"));
     vec![
         (chaos("plain", 1), Some("does not ask for the label")),

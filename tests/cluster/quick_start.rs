@@ -1,5 +1,5 @@
-//! The pages by which somebody begins, followed as they stand: the quick start, whether the guard is well, and whether
-//! an installation denies.
+//! Runs the commands of the introductory pages as written: the quick start, the health check, and
+//! the check that an installation denies chaos.
 
 use std::fs;
 
@@ -9,7 +9,7 @@ use crate::support::guarded::Guarded;
 use crate::support::installation::path;
 use crate::support::runbook::{called, commands};
 
-/// What is followed, in this order: pages, and the headings above the commands.
+/// Sections to run, in order: the page, and the heading above the commands.
 const FOLLOWED: [(&str, &str); 5] = [
     ("quick-start", "Something is denied"),
     ("quick-start", "Something is tried"),
@@ -18,17 +18,18 @@ const FOLLOWED: [(&str, &str); 5] = [
     ("install", "Verify"),
 ];
 
-/// What waits for pods of the program, which is no pod here.
+/// Command that waits for firebreak's pods. It is skipped, because firebreak does not run in a pod
+/// here.
 const OWN_PODS: &str = "rollout status deployment/firebreak";
 
-/// The file that is denied wherever a page has it applied.
+/// Manifest that must be denied wherever a page applies it.
 const DENIED: &str = "cut-off.yaml";
 
-/// What asks for one more run, and how many may be asked for.
+/// Command that starts another run. At most `MAX_RUNS` runs are checked.
 const ONCE_MORE: &str = "kubectl create --filename docs/quick-start/run.yaml";
 const RUNS: usize = 3;
 
-/// Removes what the pages have somebody make.
+/// Deletes the objects that the pages create, on drop.
 struct Begun<'a>(&'a Bed);
 
 impl Drop for Begun<'_> {
@@ -52,15 +53,16 @@ pub(crate) fn the_pages_for_who_begins_do_what_they_say(bed: &Bed) {
     guarded.judges();
     let mut followed = 0;
     for (name, heading) in FOLLOWED {
-        let page = fs::read_to_string(path(&format!("docs/{name}.md"))).expect("a page");
+        let page =
+            fs::read_to_string(path(&format!("docs/{name}.md"))).expect("the page is readable");
         let commands = commands(&page, heading);
-        assert!(!commands.is_empty(), "{name}: nothing below {heading}");
+        assert!(!commands.is_empty(), "{name}: no commands under {heading}");
         for command in commands.into_iter().filter(|it| !it.contains(OWN_PODS)) {
             follow(bed, &page, command);
             followed += 1;
         }
     }
-    assert!(followed > 15, "{followed} commands");
+    assert!(followed > 15, "only {followed} commands");
 }
 
 fn follow(bed: &Bed, page: &str, command: &str) {
@@ -74,25 +76,28 @@ fn follow(bed: &Bed, page: &str, command: &str) {
     }
 }
 
-/// The guard learns of a policy a moment after that is stored, so a dry run says when it has.
+/// Asserts that a command is denied. The webhook sees a new policy after a short delay, so this
+/// first waits for a dry run to be denied.
 fn is_denied(bed: &Bed, command: &str) {
     let denied = |command: &str| match called(bed, command) {
         Err(told) if told.contains("MinHealthyBreached") => Ok(()),
         Err(told) | Ok(told) => Err(told),
     };
     let dry = format!("{command} --dry-run=server");
-    until("it would be denied", || denied(&dry));
-    denied(command).unwrap_or_else(|told| panic!("it is not denied: {told}"));
+    until("the dry run is denied", || denied(&dry));
+    denied(command).unwrap_or_else(|told| panic!("expected a denial: {told}"));
 }
 
-/// Waits until a run has passed, which is shown as the page shows it. On a machine that stands still meanwhile a run
-/// has no evidence, and another is made.
+/// Waits until a run has passed, and checks that the table has the columns that the page shows. If
+/// the machine stalls, a run ends without evidence, so another is started.
 fn passes(bed: &Bed, page: &str, look: &str) {
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let head = |table: &str| words(table.lines().next().unwrap_or_default());
-    let (_, shown) = page.split_once("```text\n").expect("a table of runs");
+    let (_, shown) = page
+        .split_once("```text\n")
+        .expect("the page shows a table of runs");
     for _ in 0..RUNS {
-        let table = until("each run is over", || {
+        let table = until("all runs are closed", || {
             let table = called(bed, look)?;
             let over = table.lines().skip(1).all(|row| row.contains(" Closed "));
             if over { Ok(table) } else { Err(table) }
@@ -104,5 +109,5 @@ fn passes(bed: &Bed, page: &str, look: &str) {
         println!("{table}");
         called(bed, ONCE_MORE).unwrap_or_else(|told| panic!("{told}"));
     }
-    panic!("of {RUNS} runs none has passed");
+    panic!("none of {RUNS} runs passed");
 }

@@ -1,5 +1,5 @@
-//! Each right that is granted is used, each that is needed is granted, and none to write while there is nothing to do: by
-//! what the API server notes of the program's account.
+//! Checks the ServiceAccount's requests in the API server's audit log: every granted permission is
+//! used, none is missing, and nothing is written in steady state.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,13 +18,13 @@ use crate::harness::webhook::registrations;
 use crate::harness::{Bed, within};
 use crate::support::guarded::{Guarded, LONG};
 
-/// Group, resource with its part, and verb.
+/// API group, resource with its subresource, and verb.
 pub(crate) type Right = (String, String, String);
 
-/// For how long nothing is written at rest: by then each duty of a leader has had its turn twice.
+/// Time without writes that counts as steady state. It covers two passes of every leader-only task.
 const REST: Duration = Duration::from_secs(35);
 
-/// The roles of the program's account.
+/// Roles of firebreak's ServiceAccount.
 const ROLES: [&str; 5] = [
     "firebreak",
     "firebreak-backups",
@@ -38,13 +38,13 @@ fn texts(value: &Value) -> Vec<String> {
     texts.map(|it| it.as_str().unwrap().to_owned()).collect()
 }
 
-/// A file of the project.
+/// Reads a file from the repository.
 fn shipped(name: &str) -> String {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     std::fs::read_to_string(file).unwrap()
 }
 
-/// What these of the shipped roles grant.
+/// Returns the permissions that the named shipped roles grant.
 fn granted(roles: &[&str]) -> BTreeSet<Right> {
     let text = shipped("manifests/rbac.yaml");
     let mut granted = BTreeSet::new();
@@ -64,7 +64,7 @@ fn granted(roles: &[&str]) -> BTreeSet<Right> {
     granted
 }
 
-/// The rights granted by these roles that no request of the account has used so far.
+/// Returns the permissions of these roles that the ServiceAccount has not used so far.
 pub(crate) fn unused(bed: &Bed, roles: &[&str]) -> BTreeSet<Right> {
     let asked = bed.asked().into_iter().filter(|it| it.by == ACCOUNT);
     let granted = granted(roles);
@@ -73,7 +73,8 @@ pub(crate) fn unused(bed: &Bed, roles: &[&str]) -> BTreeSet<Right> {
         unused.remove(&(it.group.clone(), ANY.to_owned(), it.verb.clone()));
         unused.remove(&(it.group, it.resource, it.verb));
     }
-    // Servers before 1.32 do not begin a watch with what is there: it is listed first.
+    // `list` is needed only before Kubernetes 1.32, where a watch cannot stream the initial
+    // objects.
     unused.retain(|(group, resource, verb)| {
         let watched = (group.clone(), resource.clone(), "watch".to_owned());
         verb != "list" || !granted.contains(&watched)
@@ -81,7 +82,7 @@ pub(crate) fn unused(bed: &Bed, roles: &[&str]) -> BTreeSet<Right> {
     unused
 }
 
-/// Definitions of every kind that is watched and that this cluster does not have.
+/// Returns stub CRDs for the watched kinds that this cluster does not serve.
 fn stand_ins(bed: &Bed) -> Vec<Value> {
     let list = ["api-resources", "--output=name", "--cached=false"];
     let served = bed.kubectl(&list).run().out;
@@ -92,7 +93,7 @@ fn stand_ins(bed: &Bed) -> Vec<Value> {
         lines.any(|line| line == name || row.plural == ANY && line.ends_with(&of_group))
     };
     let rows = watched().flat_map(|(group, kind)| of_kind(group, kind));
-    // Groups with a dot in their names are those of definitions.
+    // Groups with a dot in their name are defined by CRDs.
     let missing = rows.filter(|row| row.group.contains('.') && !has(row));
     let mut definitions: Vec<Value> = missing.map(|row| definition(&row)).collect();
     definitions.dedup();
@@ -113,7 +114,7 @@ fn definition(row: &Resource) -> Value {
     json!({
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": {"name": format!("{plural}.{}", row.group),
-            "annotations": {"api-approved.kubernetes.io": "unapproved, to try rights with"}},
+            "annotations": {"api-approved.kubernetes.io": "unapproved, for RBAC tests only"}},
         "spec": {
             "group": row.group, "scope": scope,
             "names": {"kind": kind, "plural": plural, "singular": kind.to_lowercase()},
@@ -123,10 +124,10 @@ fn definition(row: &Resource) -> Value {
     })
 }
 
-/// Has objects that make backups made, changed and removed.
+/// Makes firebreak create, patch and delete backup objects.
 fn beside_databases(bed: &Bed) {
     let used = |verb: &str| {
-        within(LONG, &format!("objects beside databases: {verb}"), || {
+        within(LONG, &format!("{verb} is used on backup objects"), || {
             let mut left = unused(bed, &ROLES);
             let kinds = ["physicalbackups", "scheduledbackups"];
             left.retain(|(_, resource, it)| kinds.contains(&resource.as_str()) && it == verb);
@@ -142,7 +143,7 @@ fn beside_databases(bed: &Bed) {
         create.input(bare(kind, "rights").to_string()).succeeds();
     }
     used("create");
-    // For another schedule a PhysicalBackup is made anew; for another count it is changed.
+    // A new schedule recreates a PhysicalBackup; a new retention count patches it.
     let change = r#"[{"op": "replace", "path": "/spec/schedules/0/schedule", "value": "0 4 * * *"},
         {"op": "replace", "path": "/spec/schedules/1/keep", "value": 9}]"#;
     let patch = ["patch", "backupdefaults", "every", "--type=json", "--patch"];
@@ -190,7 +191,8 @@ fn cause_an_access_review(bed: &Bed) {
 }
 
 pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
-    // An API server that starts refuses everybody until it has read who may do what.
+    // A starting API server forbids all requests until it has loaded RBAC, so skip the earlier
+    // entries.
     let before = bed.asked().len();
     bed.define_kinds();
     let definitions = stand_ins(bed);
@@ -202,7 +204,7 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
     bed.apply(EXEMPTION);
     let guarded = Guarded::start(bed, 1, &Settings::default());
     guarded.judges();
-    // A certificate without the key of its authority has another one made.
+    // Removing the CA key makes firebreak generate a new CA.
     let patch = [
         "patch",
         "secret",
@@ -214,7 +216,7 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
     bed.kubectl(&patch).succeeds();
     guarded.create("first", 1).unwrap();
     guarded.is_seen();
-    // A denial that comes again is noted in its Event.
+    // A repeated denial updates its Event.
     for _ in 0..2 {
         guarded.create("many", 2).unwrap_err();
     }
@@ -224,7 +226,7 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
     let giving = bed.register(registrations("backups.yaml"), port, None);
     prepare(bed);
     beside_databases(bed);
-    within(LONG, "every right is used", || {
+    within(LONG, "every permission is used", || {
         let left = unused(bed, &ROLES);
         if left.is_empty() {
             Ok(())
@@ -237,7 +239,7 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
         .iter()
         .skip(before)
         .filter(|it| it.by == ACCOUNT && it.forbidden)
-        .map(|it| format!("{} {} of \"{}\"", it.verb, it.resource, it.group))
+        .map(|it| format!("{} {} in group \"{}\"", it.verb, it.resource, it.group))
         .collect();
     assert!(forbidden.is_empty(), "{forbidden:#?}");
     drop(giving);
@@ -261,7 +263,7 @@ pub(crate) fn at_rest_only_the_lease_is_written(bed: &Bed) {
             .collect::<Vec<_>>()
     };
     let mut last = (written().len(), Instant::now());
-    within(LONG, "nothing is written any more", || {
+    within(LONG, "the writes have stopped", || {
         let all = written();
         if all.len() != last.0 {
             last = (all.len(), Instant::now());
@@ -269,7 +271,7 @@ pub(crate) fn at_rest_only_the_lease_is_written(bed: &Bed) {
         if last.1.elapsed() >= REST {
             Ok(())
         } else {
-            // The whole log is read each time.
+            // Poll slowly, because each attempt reads the whole audit log.
             sleep(Duration::from_secs(1));
             Err(format!("{:?}", all.last()))
         }

@@ -1,4 +1,4 @@
-//! The program is removed while it runs an experiment, as is documented.
+//! Tests the documented uninstall procedure while an experiment is running.
 
 use crate::harness::Bed;
 use crate::support::guarded::{PLACE, PODS};
@@ -9,10 +9,15 @@ use crate::tool_failures::{failure, lasting, spec};
 
 const PAGE: &str = include_str!("../../docs/install.md");
 
-/// The calls of `kubectl` by which everything is removed, each as its arguments.
+/// Returns the arguments of each `kubectl` command in the uninstall instructions.
 fn documented() -> Vec<Vec<&'static str>> {
-    let (_, section) = PAGE.split_once("## Uninstall").expect("a section");
-    let block = section.split("```").nth(1).expect("a block of commands");
+    let (_, section) = PAGE
+        .split_once("## Uninstall")
+        .expect("the page has an Uninstall section");
+    let block = section
+        .split("```")
+        .nth(1)
+        .expect("the section has a code block");
     let calls = block.lines().filter_map(|it| it.strip_prefix("kubectl "));
     let calls = calls.map(|it| it.split('#').next().unwrap_or_default());
     calls.map(|it| it.split_whitespace().collect()).collect()
@@ -24,7 +29,7 @@ pub(crate) fn what_runs_is_ended_before_the_program_is_gone(bed: &Bed) {
     runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
     runs.reaches(name, &["Active"]);
     for mut call in documented() {
-        // Only a part of an installation is there, beside the program itself.
+        // Apart from the running binary, only part of an installation exists here.
         call.extend(["--ignore-not-found", "--timeout=5m"]);
         bed.kubectl(&call).succeeds();
     }

@@ -1,4 +1,5 @@
-//! Reservations in a real store: what is admitted at once never breaches together.
+//! Tests reservations in a real store: concurrently admitted experiments never breach a limit
+//! together.
 
 use std::cell::Cell;
 use std::sync::Arc;
@@ -26,30 +27,30 @@ use crate::harness::Bed;
 use crate::harness::balancer::{Backend, Balancer};
 use crate::harness::webhook::{Registered, StandIn, registrations};
 
-/// The pods of the one StatefulSet, and how many have to stay healthy.
+/// Number of pods in the StatefulSet, of which `MIN_HEALTHY` must stay healthy.
 const PODS: usize = 6;
 const KEPT: usize = 2;
-/// So many experiments of one pod each fit beside each other.
+/// Number of single-pod experiments that can run concurrently.
 const LIMIT: usize = PODS - KEPT;
 
 const PLACE: &str = "reservations";
 
-/// How often two hundred are created at once.
+/// Number of rounds of 200 concurrent creations.
 const ROUNDS: usize = 50;
 
-/// What is said where an answer did not come in time: the guard's to the API server, the ledger's to the guard, and that of
-/// the store.
+/// Substrings of timeout errors: of the API server calling the webhook, of the webhook updating the
+/// ledger, and of etcd.
 const UNANSWERED: [&str; 3] = [
     "failed calling webhook",
-    "did not answer within",
+    "timed out reserving targets in the ledger",
     "etcdserver: ",
 ];
-/// How often somebody asks again who was not answered.
+/// Maximum number of retries after a timeout.
 const AGAIN: usize = 20;
-/// How long something may still be written then that nobody waits for.
+/// Time after a timeout during which the abandoned request may still write.
 const LATE: Duration = Duration::from_secs(3);
 
-/// A cluster with one StatefulSet, and a policy for it.
+/// Returns a view with one StatefulSet and a policy that protects it.
 fn view() -> View {
     let labels = json!({"app": "ledger"});
     let pod = |index: usize| {
@@ -74,7 +75,7 @@ fn view() -> View {
     }
 }
 
-/// A pod-failure of one pod, whichever; without a name one is generated.
+/// Returns a pod-failure of one random pod. Uses `generateName` if `name` is `None`.
 fn chaos(name: Option<&str>) -> DynamicObject {
     let metadata = match name {
         Some(name) => json!({"name": name, "namespace": PLACE}),
@@ -86,12 +87,12 @@ fn chaos(name: Option<&str>) -> DynamicObject {
     serde_json::from_value(object).unwrap()
 }
 
-/// Two replicas of the guard behind one port, with what they reserve in the cluster.
+/// Two webhook replicas behind one port, which store their reservations in the cluster.
 struct Replicas<'a> {
     bed: &'a Bed,
     ledgers: Api<firebreak::ledger::spec::BlastLedger>,
     chaos: Api<DynamicObject>,
-    /// When somebody was last not answered in time.
+    /// Time of the last timeout.
     late: Cell<Option<Instant>>,
     _guards: Vec<StandIn>,
     _balancer: Balancer,
@@ -107,7 +108,7 @@ fn late() -> Timestamp {
 }
 
 impl<'a> Replicas<'a> {
-    /// With clocks ten minutes apart.
+    /// Starts both replicas, with clocks ten minutes apart.
     fn start(bed: &'a Bed, wrap: fn(Arc<dyn Store>) -> Arc<dyn Store>) -> Self {
         bed.define_kinds();
         bed.namespace(PLACE);
@@ -142,8 +143,8 @@ impl<'a> Replicas<'a> {
         }
     }
 
-    /// Creates one, again so many times while that is not answered; why it was denied, where it was. Who asks again
-    /// finds what was promised to him.
+    /// Creates an object, retrying up to `max_retries` times on timeouts. A retry reuses the
+    /// reservation of the earlier attempt. Returns the denial as the error.
     async fn insists(
         &self,
         object: &DynamicObject,
@@ -165,13 +166,13 @@ impl<'a> Replicas<'a> {
         answer
     }
 
-    /// One alone.
+    /// Creates a single object, with retries.
     fn one(&self, name: &str, dry_run: bool) -> Result<(), String> {
         self.bed
             .wait(self.insists(&chaos(Some(name)), dry_run, AGAIN))
     }
 
-    /// Creates one; why it was denied, where it was.
+    /// Creates an object without retries. Returns the denial as the error.
     async fn create(&self, object: &DynamicObject, dry_run: bool) -> Result<(), String> {
         let how = PostParams {
             dry_run,
@@ -181,7 +182,8 @@ impl<'a> Replicas<'a> {
         created.map(drop).map_err(|error| error.to_string())
     }
 
-    /// Creates many at once, each again so many times while it is not answered; how many were admitted.
+    /// Creates objects concurrently, retrying each up to `max_retries` times on timeouts. Returns
+    /// the number admitted, and the denials.
     fn create_all(&self, names: &[Option<String>], most: usize) -> (usize, Vec<String>) {
         let creations = names
             .iter()
@@ -192,10 +194,12 @@ impl<'a> Replicas<'a> {
         (results.len() - denied.len(), denied)
     }
 
-    /// Who holds a reservation, and the version of the ledger.
+    /// Returns the holder of each reservation, with the `resourceVersion` of its ledger.
     fn holders(&self) -> Vec<(String, String)> {
         let all = ListParams::default();
-        let ledgers = harness::until("the ledgers", || self.bed.wait(self.ledgers.list(&all)));
+        let ledgers = harness::until("the ledgers are listed", || {
+            self.bed.wait(self.ledgers.list(&all))
+        });
         let holders = ledgers.into_iter().flat_map(|ledger| {
             let version = ledger.metadata.resource_version.unwrap_or_default();
             let reservations = ledger.spec.reservations.into_iter();
@@ -215,7 +219,7 @@ impl<'a> Replicas<'a> {
 
 impl Drop for Replicas<'_> {
     fn drop(&mut self) {
-        // What a test that failed has left would fail those after it.
+        // Leftovers of a failed test would make later tests fail.
         if std::thread::panicking() {
             let _ = self.forget();
         }
@@ -237,7 +241,7 @@ pub(crate) fn of_two_hundred_at_once_exactly_as_many_are_admitted_as_fit(bed: &B
         if let Some(last) = replicas.late.take() {
             sleep(LATE.saturating_sub(last.elapsed()));
         }
-        harness::until("all is forgotten", || replicas.forget());
+        harness::until("the objects and ledgers are deleted", || replicas.forget());
     }
 }
 
@@ -259,10 +263,10 @@ pub(crate) fn a_dry_run_leaves_the_ledger_as_it_is_and_generated_names_are_held(
         "{names:?}"
     );
     assert!(replicas.one("dry", true).is_err());
-    harness::until("all is forgotten", || replicas.forget());
+    harness::until("the objects and ledgers are deleted", || replicas.forget());
 }
 
-/// A store whose user dies once it has written, before it can answer.
+/// A store whose writes succeed but never return, as if the replica died before responding.
 struct Dying(Arc<dyn Store>);
 
 impl Store for Dying {
@@ -299,15 +303,18 @@ pub(crate) fn a_guard_that_dies_before_it_answers_leaves_a_ghost_that_its_client
     let replicas = Replicas::start(bed, |store| store);
     let ghosts = replicas.holders().len();
     let (admitted, denied) = replicas.create_all(&names, AGAIN);
-    assert_eq!(admitted, LIMIT, "beside {ghosts} ghosts: {denied:#?}");
+    assert_eq!(
+        admitted, LIMIT,
+        "with {ghosts} orphaned reservations: {denied:#?}"
+    );
     assert!(replicas.one("another", false).is_err());
-    harness::until("all is forgotten", || replicas.forget());
+    harness::until("the objects and ledgers are deleted", || replicas.forget());
 }
 
-/// A webhook of somebody else, which refuses every chaos object.
+/// Registers a second webhook that denies every chaos object.
 fn refuser(bed: &Bed) -> (StandIn, Registered<'_>) {
     let nothing = View {
-        inventory: Arc::new(Inventory::unlisted("somebody else says no")),
+        inventory: Arc::new(Inventory::unlisted("denied by another webhook")),
         policies: view().policies,
     };
     let refuser = bed.stand_in(Guard::new(Arc::new(nothing), Arc::new(Timestamp::now)));
@@ -317,7 +324,7 @@ fn refuser(bed: &Bed) -> (StandIn, Registered<'_>) {
     (refuser, registered)
 }
 
-/// A store that is asked where time passes as it does for everybody.
+/// A store that runs its requests on another runtime, whose clock is not paused.
 #[derive(Clone)]
 struct Elsewhere(Arc<dyn Store>, Handle);
 
@@ -327,7 +334,8 @@ impl Elsewhere {
         work: impl Future<Output = T> + Send + 'static,
     ) -> BoxFuture<'static, T> {
         let elsewhere = self.1.clone();
-        // The clock that waits for nobody stands still meanwhile: else every request would be given up at once.
+        // A blocking task stops the paused clock from auto-advancing. Otherwise every request would
+        // time out at once.
         let work = tokio::task::spawn_blocking(move || elsewhere.block_on(work));
         Box::pin(async { work.await.unwrap() })
     }
@@ -355,7 +363,8 @@ impl Store for Elsewhere {
     }
 }
 
-/// Has the ledgers kept, by a clock that waits for nobody, until nothing is reserved; for how long that was.
+/// Runs the ledger controller on a paused clock until all reservations are released. Returns the
+/// simulated time that this took.
 fn until_nothing_is_held(bed: &Bed) -> Duration {
     let store = Arc::new(Cluster::new(bed.admin_client(), "firebreak"));
     let store = Elsewhere(store, bed.wait(async { Handle::current() }));
@@ -367,12 +376,13 @@ fn until_nothing_is_held(bed: &Bed) -> Duration {
             Arc::new(store.clone()),
             Arc::new(view()),
         ));
-        // What is not told now is not known to be empty.
+        // A failed list does not show that the ledgers are empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {
             let is_long = begun.elapsed() > Duration::from_hours(1);
-            // Requests that are not answered take time that this clock does not count.
+            // The paused clock does not count time spent on hanging requests, so check real time
+            // too.
             let is_late = really.elapsed() > harness::LONGEST;
-            assert!(!is_long && !is_late, "something is held");
+            assert!(!is_long && !is_late, "a reservation was never released");
             tokio::time::sleep(Duration::from_secs(1)).await;
         }
         begun.elapsed()
@@ -383,30 +393,32 @@ pub(crate) fn what_somebody_else_refuses_is_held_until_it_cannot_come_any_more(b
     let replicas = Replicas::start(bed, |store| store);
     {
         let (_guard, _registered) = refuser(bed);
-        harness::until("somebody else is asked", || {
+        harness::until("the other webhook is called", || {
             match bed.wait(replicas.create(&chaos(Some("dry")), true)) {
-                Err(told) if told.contains("somebody else says no") => Ok(()),
+                Err(told) if told.contains("denied by another webhook") => Ok(()),
                 other => Err(format!("{other:?}")),
             }
         });
         let refused = replicas.one("refused", false);
-        assert!(refused.unwrap_err().contains("somebody else says no"));
+        assert!(refused.unwrap_err().contains("denied by another webhook"));
     }
-    harness::until("it is held", || match replicas.holders().as_slice() {
-        [(name, _)] if name == "refused" => Ok(()),
-        others => Err(format!("{others:?}")),
+    harness::until("the denied object holds a reservation", || {
+        match replicas.holders().as_slice() {
+            [(name, _)] if name == "refused" => Ok(()),
+            others => Err(format!("{others:?}")),
+        }
     });
-    harness::until("nobody else is asked", || {
+    harness::until("the other webhook is no longer called", || {
         bed.wait(replicas.create(&chaos(Some("refused")), true))
     });
-    // Whether it will come is not known yet: it counts.
+    // firebreak cannot know yet that the object will never be stored, so its reservation counts.
     let names: Vec<Option<String>> = (0..LIMIT).map(|it| Some(format!("other-{it}"))).collect();
     let (admitted, denied) = replicas.create_all(&names, AGAIN);
     assert_eq!(admitted, LIMIT - 1, "{denied:#?}");
     assert!(denied[0].contains("refused"), "{denied:?}");
-    // Nor is it in its own way.
+    // The reservation does not block a retry of the same object.
     replicas.one("refused", true).unwrap();
     let held = until_nothing_is_held(bed);
     assert!(held >= PATIENCE, "{held:?}");
-    harness::until("all is forgotten", || replicas.forget());
+    harness::until("the objects and ledgers are deleted", || replicas.forget());
 }

@@ -1,4 +1,5 @@
-//! Replicas are replaced and certificates renewed while reviews come without end, and none is lost.
+//! Tests that no admission review is lost while replicas are replaced and certificates are renewed
+//! under continuous load.
 
 use std::env;
 
@@ -17,7 +18,8 @@ const SECRET: &str = "firebreak-tls";
 const OWN: &str = "--namespace=firebreak";
 const SINCE: &str = "firebreak.dev/next-authority-trusted-since";
 
-/// Replicas that are told to end before they take no more connections, as in the Deployment.
+/// Returns settings with a drain delay, as in the Deployment: replicas keep accepting connections
+/// for a while after they are signalled to stop.
 fn settings(servers: Option<&Authority>) -> Settings<'_> {
     Settings {
         servers,
@@ -26,31 +28,36 @@ fn settings(servers: Option<&Authority>) -> Settings<'_> {
     }
 }
 
-/// How many reviews either test has answered at least.
+/// Returns the minimum number of reviews for each of the two tests.
 fn reviews() -> usize {
     let asked = env::var("FIREBREAK_REVIEWS").ok();
     let asked = asked.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
     asked.unwrap_or(20_000) / 2
 }
 
-/// More memory than this needs no replica for a small cluster, in KiB.
+/// Upper bound on a replica's memory use for a small cluster, in KiB.
 const MEMORY: u64 = 256 << 10;
 
-/// How often each replica has read a certificate.
+/// Counts how often each replica has loaded a serving certificate.
 pub(crate) fn read(guarded: &Guarded) -> Vec<usize> {
     let each = guarded.guards.each.iter();
-    each.map(|it| it.process.log().matches("certificate read").count())
-        .collect()
+    each.map(|it| {
+        it.process
+            .log()
+            .matches("loaded serving certificate")
+            .count()
+    })
+    .collect()
 }
 
-/// Waits until each replica has read a certificate more often than before.
+/// Waits until each replica has loaded a certificate more often than in `before`.
 pub(crate) fn read_again(guarded: &Guarded, before: &[usize]) {
-    within(LONG, "each replica reads the new certificate", || {
+    within(LONG, "each replica loads the new certificate", || {
         let now = read(guarded);
         if now.iter().zip(before).all(|(now, before)| now > before) {
             Ok(())
         } else {
-            Err(format!("{now:?} after {before:?}"))
+            Err(format!("load counts are {now:?}, were {before:?}"))
         }
     });
 }
@@ -74,7 +81,7 @@ pub(crate) fn no_review_is_lost_while_replicas_and_files_are_replaced(bed: &Bed)
         let most = replica.process.most_memory().unwrap_or_default();
         assert!(most < MEMORY, "{most} KiB");
     }
-    // Reviews leave nothing behind, however many they are.
+    // The number of writes does not grow with the number of reviews.
     let written = bed
         .asked()
         .into_iter()
@@ -87,7 +94,7 @@ pub(crate) fn no_review_is_lost_while_replicas_and_files_are_replaced(bed: &Bed)
     assert!(written.len() < 5, "{written:?}");
 }
 
-/// The Secret with our own authority and certificate.
+/// Gets the Secret with firebreak's own CA and serving certificate.
 fn secret(bed: &Bed) -> Value {
     bed.kubectl(&["get", "secret", SECRET, OWN]).json()
 }
@@ -97,7 +104,8 @@ fn decoded(value: &Value) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
-/// The authorities that the API server trusts, PEM; none where webhooks differ.
+/// Returns the CA bundle that the API server trusts, as PEM. It is empty if the webhooks' bundles
+/// differ.
 fn bundle(bed: &Bed) -> String {
     let get = ["get", "validatingwebhookconfiguration", "firebreak"];
     let configuration = bed.kubectl(&get).json();
@@ -116,7 +124,7 @@ fn patch(bed: &Bed, change: &str) {
     bed.kubectl(&patch).succeeds();
 }
 
-/// Waits until the Secret says so.
+/// Waits until the Secret satisfies `predicate`.
 fn told(bed: &Bed, what: &str, so: impl Fn(&Value) -> bool) {
     within(LONG, what, || {
         let secret = secret(bed);
@@ -136,15 +144,15 @@ pub(crate) fn no_review_is_lost_while_the_leader_has_a_new_authority_sign(bed: &
     assert_eq!(decoded(&secret(bed)["data"]["ca.crt"]).trim(), first.trim());
     let load = bed.ask(guarded.guards.balancer.port(), questions(), &first);
 
-    // An authority without its key cannot renew a certificate, so another is introduced.
+    // A CA without its key cannot renew a certificate, so the leader introduces a new CA.
     patch(bed, r#"{"data": {"ca.key": null}}"#);
     guarded.guards.each[0].replace();
     let next = "/data/next-ca.crt";
-    told(bed, "another authority is there", |it| {
+    told(bed, "the Secret has the next CA", |it| {
         it.pointer(next).is_some()
     });
     let second = decoded(&secret(bed)["data"]["next-ca.crt"]);
-    until("both authorities are trusted", || {
+    until("both CAs are trusted", || {
         let both = bundle(bed);
         let there = [&first, &second].iter().all(|it| both.contains(it.trim()));
         if there {
@@ -155,19 +163,19 @@ pub(crate) fn no_review_is_lost_while_the_leader_has_a_new_authority_sign(bed: &
         }
     });
     guarded.guards.each[1].replace();
-    told(bed, "it is known to be trusted", |it| {
+    told(bed, "the next CA is marked as trusted", |it| {
         !it["metadata"]["annotations"][SINCE].is_null()
     });
     let before = read(&guarded);
     let long_ago =
         format!(r#"{{"metadata": {{"annotations": {{"{SINCE}": "2020-01-01T00:00:00Z"}}}}}}"#);
     patch(bed, &long_ago);
-    told(bed, "it signs", |it| {
+    told(bed, "the next CA is the signing CA", |it| {
         decoded(&it["data"]["ca.crt"]).starts_with(second.trim())
     });
     read_again(&guarded, &before);
     load.trust(&second);
-    // Whoever applies the files again does not take the authority away.
+    // Reapplying the manifests does not remove the CA bundle.
     let trusted = bundle(bed);
     guarded.registered.again();
     assert_eq!(bundle(bed), trusted);

@@ -1,5 +1,6 @@
-//! Experiments that run every minute for as long as is wanted, while whoever leads is killed again and again.
-//! At the end it is counted what came of each tick, and whatever was injected twice or left behind is a failure.
+//! Soak test: experiments run every minute for a configurable time while the leader is killed
+//! repeatedly. The final report accounts for every tick. A double injection or a leftover fails the
+//! test.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
@@ -17,14 +18,15 @@ use crate::support::runs::{RUN_UID, Runs, text};
 use crate::support::tools::Mood;
 use crate::tool_failures::{Template, engine, failure, kill, spec};
 
-/// How many guards there are.
+/// Number of replicas.
 const GUARDS: usize = 3;
-/// How often it is looked at what came of ticks.
+/// Interval for polling the results of ticks.
 const LOOK: Duration = Duration::from_secs(1);
-/// How long a run may take that is open at the end.
+/// Timeout for the runs that are still open at the end.
 const REST: Duration = Duration::from_mins(5);
 
-/// The experiments: what each injects, and how its tool is; none where firebreak deletes a pod itself.
+/// Each experiment's name, and its template with the behaviour of its chaos tool. `None` means a
+/// native pod deletion.
 const EXPERIMENTS: [(&str, Option<(Template, Mood)>); 6] = [
     ("deletes", None),
     ("deletes-too", None),
@@ -34,23 +36,24 @@ const EXPERIMENTS: [(&str, Option<(Template, Mood)>); 6] = [
     ("engine", Some((engine, Mood::Prompt))),
 ];
 
-/// A number from the environment, or else this one.
+/// Reads a number from an environment variable, or returns `default` if it is unset.
 pub(crate) fn number(name: &str, default: u64) -> u64 {
     let set = env::var(name).ok();
     set.map_or(default, |it| {
-        it.parse().unwrap_or_else(|_| panic!("{name} is a number"))
+        it.parse()
+            .unwrap_or_else(|_| panic!("{name} must be a number"))
     })
 }
 
-/// What became of ticks, by experiment and minute.
+/// Set of ticks, each identified by experiment and minute.
 type Ticks = BTreeSet<(String, i64)>;
 
-/// What was seen while it went on.
+/// Observations collected during the test.
 #[derive(Default)]
 struct Seen {
-    /// Ticks that started no run, by why.
+    /// Ticks that started no run, by reason.
     skipped: BTreeMap<String, Ticks>,
-    /// How long nobody led after each kill.
+    /// Time without a leader after each kill.
     leaderless: Vec<Duration>,
 }
 
@@ -81,9 +84,12 @@ fn schedule(runs: &Runs<'_>, name: &str, template: Option<(Template, Mood)>) {
         "startingDeadline": "50s",
         "stopAfterFailures": 0,
     });
-    said.as_object_mut()
-        .expect("a map")
-        .extend(besides.as_object().expect("a map").clone());
+    said.as_object_mut().expect("the spec is an object").extend(
+        besides
+            .as_object()
+            .expect("the extra fields are an object")
+            .clone(),
+    );
     let set = runs
         .bed()
         .create(&stateful_set(PLACE, name, PODS), "statefulsets");
@@ -98,13 +104,13 @@ fn experiment(name: &str) -> String {
 fn suspend(runs: &Runs<'_>, name: &str) {
     let path = format!("/apis/{}", experiment(name));
     let suspended = json!({"spec": {"suspend": true}});
-    // Those who judge it may have been killed a moment ago.
-    until("it is suspended", || {
+    // Retry, because the replica that serves the webhook may just have been killed.
+    until("the experiment is suspended", || {
         runs.bed().request(("PATCH", &path), Some(&suspended))
     });
 }
 
-/// Kills whoever leads, 20 to 40 seconds after somebody has begun to, until the time is over.
+/// Kills each leader 20 to 40 seconds after its election, until `duration` has elapsed.
 fn kill_leaders(runs: &mut Runs<'_>, lasts: Duration, seed: u64) -> Seen {
     let (begun, mut random, mut seen) = (
         Instant::now(),
@@ -134,7 +140,7 @@ fn note_skips(runs: &Runs<'_>, seen: &mut Seen) {
 }
 
 impl Seen {
-    /// Notes down the newest tick of an experiment that started no run: only that one is told.
+    /// Records an experiment's latest skipped tick, which is the only one that its status shows.
     fn note(&mut self, name: &str, experiment: &Value) {
         let skip = &experiment["status"]["lastSkip"];
         if let Some(minute) = minute(text(skip, "/tick")) {
@@ -145,15 +151,15 @@ impl Seen {
     }
 }
 
-/// The minute that an instant is in, counted from the epoch.
+/// Converts a timestamp to minutes since the Unix epoch.
 fn minute(instant: &str) -> Option<i64> {
     let instant: jiff::Timestamp = instant.parse().ok()?;
     Some(instant.as_second().div_euclid(60))
 }
 
-/// Waits until every run is over. What became of each.
+/// Waits until all runs are closed, and returns their histories.
 fn all_over(runs: &Runs<'_>, seen: &mut Seen) -> Vec<Story> {
-    within(REST, "every run is over", || {
+    within(REST, "all runs are closed", || {
         sleep(LOOK);
         note_skips(runs, seen);
         let all: Vec<Story> = runs.followed.all().into_values().collect();
@@ -167,7 +173,7 @@ fn all_over(runs: &Runs<'_>, seen: &mut Seen) -> Vec<Story> {
     })
 }
 
-/// Prints the figures. What must not be, and is.
+/// Prints the statistics and returns the failures.
 fn told(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
     let mut wrong = of_ticks(runs, seen, stories);
     let ends = stories.iter().map(|it| {
@@ -177,16 +183,16 @@ fn told(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
             text(&it.run, "/status/reason")
         )
     });
-    println!("runs: {}, of which {}", stories.len(), counted(ends));
+    println!("runs: {}, by outcome: {}", stories.len(), counted(ends));
     wrong.extend(injected_twice(runs.bed(), stories));
     let recovered = stories
         .iter()
         .filter_map(|it| it.run.pointer("/status/recovery/seconds/high"));
     let recovered = recovered.filter_map(Value::as_u64).collect();
-    println!("recovered within seconds: {}", spread(recovered));
+    println!("seconds to recover: {}", spread(recovered));
     let leaderless = seen.leaderless.iter().map(Duration::as_secs).collect();
     println!(
-        "leaders killed: {}; nobody led for seconds: {}",
+        "leaders killed: {}; seconds without a leader: {}",
         seen.leaderless.len(),
         spread(leaderless)
     );
@@ -194,7 +200,7 @@ fn told(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
     wrong
 }
 
-/// Every tick started a run, was skipped for a reason, or is told to have been missed.
+/// Checks that every tick started a run, was skipped with a reason, or was reported as missed.
 fn of_ticks(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
     let (mut wrong, mut all, mut missed) = (Vec::new(), 0, 0);
     let ran: Ticks = stories
@@ -210,7 +216,8 @@ fn of_ticks(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> 
         let found = runs.bed().get(&format!("/apis/{}", experiment(name)));
         seen.note(name, &found);
         let told = found["status"]["missedTicks"].as_u64().unwrap_or_default();
-        let made = minute(text(&found, "/metadata/creationTimestamp")).expect("it was made");
+        let made = minute(text(&found, "/metadata/creationTimestamp"))
+            .expect("the experiment has a creation timestamp");
         let last = minute(text(&found, "/status/lastHandledTick")).unwrap_or(made);
         let dealt_with = |minute: &i64| {
             let tick = (name.to_owned(), *minute);
@@ -221,7 +228,7 @@ fn of_ticks(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> 
         missed += told;
         if u64::try_from(lost) != Ok(told) {
             wrong.push(format!(
-                "{name}: nothing came of {lost} ticks, and it tells of {told}"
+                "{name}: {lost} ticks were neither run nor skipped, but missedTicks is {told}"
             ));
         }
     }
@@ -238,7 +245,7 @@ fn of_ticks(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> 
     wrong
 }
 
-/// Runs that have injected more than once, by what the API server has noted.
+/// Reports the runs that injected more than once, according to the API server's audit log.
 fn injected_twice(bed: &Bed, stories: &[Story]) -> Vec<String> {
     let asked = bed.asked();
     let done = asked
@@ -268,16 +275,16 @@ fn injected_twice(bed: &Bed, stories: &[Story]) -> Vec<String> {
         .map(|it| (text(&it.run, "/metadata/name"), injections(&it.run)))
         .collect();
     println!(
-        "injections a run: {}",
+        "injections per run: {}",
         spread(each.iter().map(|it| it.1 as u64).collect())
     );
     let twice = each.into_iter().filter(|it| it.1 > 1);
     twice
-        .map(|(name, times)| format!("{name} has injected {times} times"))
+        .map(|(name, times)| format!("{name} injected {times} times"))
         .collect()
 }
 
-/// What is left of runs that are all over.
+/// Describes the objects and reservations that remain after all runs have closed.
 fn left(runs: &Runs<'_>) -> Option<String> {
     let left = || {
         let made = runs.labelled(RUN_UID);
@@ -289,7 +296,7 @@ fn left(runs: &Runs<'_>) -> Option<String> {
             Err(format!("{made:?} {ledgers}"))
         }
     };
-    // What was promised is given back when everybody is well again.
+    // Reservations are released only when all targets are healthy again.
     let begun = Instant::now();
     while left().is_err() && begun.elapsed() < REST {
         sleep(LOOK);
@@ -299,7 +306,7 @@ fn left(runs: &Runs<'_>) -> Option<String> {
     left
 }
 
-/// How often each of them is there.
+/// Formats the number of occurrences of each value.
 fn counted(all: impl Iterator<Item = String>) -> String {
     let mut counts = BTreeMap::<String, usize>::new();
     for it in all {
@@ -311,12 +318,12 @@ fn counted(all: impl Iterator<Item = String>) -> String {
     counts.collect::<Vec<_>>().join(", ")
 }
 
-/// The one in the middle, and the largest.
+/// Formats the median and the maximum.
 fn spread(mut all: Vec<u64>) -> String {
     all.sort_unstable();
     let middle = all.get(all.len() / 2).copied().unwrap_or_default();
     format!(
-        "{middle} in the middle, {} at most",
+        "median {middle}, max {}",
         all.last().copied().unwrap_or_default()
     )
 }

@@ -1,5 +1,5 @@
-//! Sanctioned experiments on a real API server: pods that KWOK plays die and come back, and whoever is in the
-//! middle of a run is killed.
+//! Tests sanctioned experiments on a real API server: pods that KWOK simulates are killed and
+//! recover, and the leader is killed in the middle of a run.
 
 use std::time::Duration;
 
@@ -14,11 +14,11 @@ use crate::support::runs::{DEADLINE, RUN_UID, Runs, binding, recovery, text};
 use crate::support::tools::Mood;
 use crate::tool_failures::{failure, lasting, spec};
 
-/// The annotation of a chaos object with the fence of its run.
+/// Annotation on a chaos object that holds the fence of its run.
 const FENCE: &str = "firebreak.dev/fence";
 const RUN: &str = "firebreak.dev/run";
 
-/// One pod is deleted.
+/// Returns a spec that deletes one pod.
 fn delete() -> Value {
     json!({"native": {"podDelete": {"count": 1}}})
 }
@@ -35,7 +35,10 @@ pub(crate) fn a_pod_is_deleted_comes_back_and_its_recovery_is_measured(runs: &Ru
     assert_eq!(run["status"]["pinned"].as_array().map(Vec::len), Some(1));
     runs.bed().all_ready(PLACE, name, PODS);
     let after = runs.pods(name);
-    for member in run["status"]["before"].as_array().expect("its members") {
+    for member in run["status"]["before"]
+        .as_array()
+        .expect("status.before lists the members")
+    {
         let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
         let stayed = after.iter().any(|it| it.0 == pod && it.1 == uid);
         assert_eq!(stayed, text(&run, "/status/pinned/0/name") != pod, "{pod}");
@@ -52,11 +55,11 @@ pub(crate) fn what_only_says_that_it_is_of_a_run_is_denied(runs: &Runs<'_>) {
         let refused = runs
             .bed()
             .create(&forged, "podchaos")
-            .expect_err("it says so only");
+            .expect_err("a forged object must be denied");
         assert!(refused.contains("NotOfItsRun"), "{refused}");
     };
     denied(json!({RUN: "nobody", RUN_UID: "nobody"}), "made-up");
-    // Also while a run is there, and with its own uid and fence.
+    // It is also denied while the run exists, even with the run's own UID and fence.
     runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
     let run = runs.reaches(name, &["Injecting"]);
     let own = json!({RUN: name, RUN_UID: run["metadata"]["uid"]});
@@ -74,7 +77,7 @@ pub(crate) fn a_run_that_is_deleted_is_ended_and_leaves_nothing(runs: &Runs<'_>)
     let path = format!("/apis/firebreak.dev/v1alpha1/namespaces/{PLACE}/experimentruns/{name}");
     runs.bed()
         .request(("DELETE", &path), None)
-        .expect("it is there");
+        .expect("the run is deleted");
     let story = runs.until(name, "is gone", |it| it.gone);
     assert_eq!(
         text(&story.run, "/status/reason"),
@@ -87,7 +90,7 @@ pub(crate) fn a_run_that_is_deleted_is_ended_and_leaves_nothing(runs: &Runs<'_>)
 }
 
 pub(crate) fn nothing_is_injected_by_who_may_not(runs: &Runs<'_>) {
-    // The program was granted that for another namespace.
+    // firebreak may inject only in another namespace.
     let (bed, place, name) = (runs.bed(), "elsewhere", "denied");
     bed.namespace(place);
     runs.begin_in((place, name), &delete());
@@ -128,10 +131,10 @@ pub(crate) fn an_emergency_stop_ends_what_runs_and_nothing_starts(bed: &Bed) {
     let name = "drill";
     runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
     runs.reaches(name, &["Active"]);
-    // Nobody is there to judge: what stops never waits for that.
+    // Make the webhook unreachable: an emergency stop must not depend on it.
     runs.guarded.guards.balancer.set_mode(Mode::Refuse);
     let refused = bed.create(&crate::support::guarded::chaos("another", 1), "podchaos");
-    let refused = refused.expect_err("nobody could judge it");
+    let refused = refused.expect_err("creation must fail while the webhook is down");
     assert!(refused.contains("failed calling webhook"), "{refused}");
     bed.apply(
         "apiVersion: firebreak.dev/v1alpha1\nkind: EmergencyStop\nmetadata: {name: incident}\n\
@@ -147,7 +150,7 @@ pub(crate) fn an_emergency_stop_ends_what_runs_and_nothing_starts(bed: &Bed) {
     runs.tools.were_let_be();
 }
 
-/// Every phase that there is before a run is closed.
+/// All phases before `Closed`.
 const PHASES: [&str; 9] = [
     "Pending",
     "Preflight",
@@ -160,8 +163,8 @@ const PHASES: [&str; 9] = [
     "Closing",
 ];
 
-/// How many runs it may take until a leader was killed in each of them: some are over before anybody knows who leads, and who
-/// stands still for a moment misses a short one.
+/// Maximum number of runs needed to kill a leader in every phase. Some phases end before the test
+/// has found the leader, and a short stall can miss one.
 const DRILLS: usize = 5;
 
 pub(crate) fn the_next_leader_does_not_inject_what_the_last_one_has(bed: &Bed) {
@@ -169,7 +172,7 @@ pub(crate) fn the_next_leader_does_not_inject_what_the_last_one_has(bed: &Bed) {
     let mut missed = PHASES.to_vec();
     for drill in 0..DRILLS {
         let killed = passes_without_leaders(&mut runs, &format!("drill-{drill}"));
-        println!("killed in {killed:?}");
+        println!("killed the leader in {killed:?}");
         missed.retain(|phase| killed.iter().all(|it| it != phase));
         if missed.is_empty() {
             break;
@@ -179,7 +182,8 @@ pub(crate) fn the_next_leader_does_not_inject_what_the_last_one_has(bed: &Bed) {
     runs.tools.were_let_be();
 }
 
-/// Begins a run, and kills whoever leads in each of its phases. In which that was.
+/// Starts a run and kills the leader in each phase. Returns the phases in which a leader was
+/// killed.
 fn passes_without_leaders(runs: &mut Runs<'_>, name: &str) -> Vec<String> {
     let bed = runs.bed();
     let before = bed.asked().len();
@@ -189,14 +193,16 @@ fn passes_without_leaders(runs: &mut Runs<'_>, name: &str) -> Vec<String> {
     let mut killed: Vec<String> = Vec::new();
     loop {
         let leader = runs.guarded.guards.leader();
-        let story = runs.until(name, "goes on", |it| it.phases.last() != killed.last());
-        let phase = story.phases.last().expect("a phase").clone();
+        let story = runs.until(name, "changes phase", |it| {
+            it.phases.last() != killed.last()
+        });
+        let phase = story.phases.last().expect("the run has a phase").clone();
         if phase == "Closed" {
             break;
         }
         runs.guarded.guards.each[leader].kill();
         if !killed.is_empty() {
-            // Once is enough to see that somebody takes over when a Lease has run out.
+            // One takeover after Lease expiry is enough; skip the wait after that.
             bed.forget_lease();
         }
         match phase.as_str() {
@@ -217,13 +223,13 @@ fn passes_without_leaders(runs: &mut Runs<'_>, name: &str) -> Vec<String> {
         let made = own
             .clone()
             .filter(|it| it.resource == resource && it.verb == "create" && it.code == 201);
-        // Of one that was made although its answer was lost nothing is noted.
+        // The audit log has no 201 for an object that was created but whose response was lost.
         assert!(made.count() <= 1, "{resource}");
     }
     killed
 }
 
-/// An experiment on a database that begins once somebody has approved it and a backup is made.
+/// Returns an experiment on a database that starts only after an approval and a backup.
 fn that_awaits_others(name: &str) -> Value {
     let mut experiment = spec(failure, name, Mood::Late);
     let fault = &mut experiment["template"]["spec"];
@@ -236,13 +242,13 @@ fn that_awaits_others(name: &str) -> Value {
     experiment
 }
 
-/// Makes the backup that somebody has asked for.
+/// Waits for a requested backup and marks it as succeeded.
 fn is_backed_up(bed: &Bed) {
     let path = format!("/apis/pxc.percona.com/v1/namespaces/{PLACE}/perconaxtradbclusterbackups");
-    until("a backup is asked for", || {
+    until("a backup is requested", || {
         let all = bed.list(&path);
         let asked = all.iter().find(|it| it["status"].is_null());
-        let name = text(asked.ok_or("none is")?, "/metadata/name");
+        let name = text(asked.ok_or("no pending backup")?, "/metadata/name");
         let now = jiff::Timestamp::now().strftime("%FT%TZ").to_string();
         let made = json!({"status": {"state": "Succeeded", "completed": now}});
         bed.request(("PATCH", &format!("{path}/{name}/status")), Some(&made))

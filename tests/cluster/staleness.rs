@@ -1,4 +1,4 @@
-//! What the program sees of the cluster: what happens when it sees nothing, and kinds that come and go.
+//! Tests the watch cache: behaviour when it is stale, and when CRDs are removed and added.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::harness::{Bed, until, within};
 use crate::support::guarded::{Guarded, LONG, chaos};
 
 pub(crate) fn what_is_out_of_sight_for_too_long_is_not_judged_by(bed: &Bed) {
-    let servers = Authority::new("firebreak bed: guards");
+    let servers = Authority::new("firebreak test: webhook CA");
     let api = Balancer::new(vec![Backend {
         address: bed.control_plane().address(),
         probe: None,
@@ -26,18 +26,18 @@ pub(crate) fn what_is_out_of_sight_for_too_long_is_not_judged_by(bed: &Bed) {
         guarded.guards.each[0]
             .process
             .log()
-            .matches("\"listening\"")
+            .matches("\"listening for webhook and ops requests\"")
             .count()
     };
     let before = begun(&guarded);
-    // The watches stay open, and say nothing any more.
+    // The watches stay open but deliver nothing.
     api.set_mode(Mode::Mute);
-    within(LONG, "everything is denied", || {
+    within(LONG, "chaos is denied because the cache is stale", || {
         let told = guarded.tried(&chaos("dry", 1)).told();
         let why = [
             "InventoryUnavailable",
-            "was last seen",
-            "and the bound is 10s",
+            "is stale: last synced",
+            "limit is 10s",
         ];
         if why.iter().all(|part| told.contains(part)) {
             Ok(())
@@ -45,19 +45,19 @@ pub(crate) fn what_is_out_of_sight_for_too_long_is_not_judged_by(bed: &Bed) {
             Err(told)
         }
     });
-    // It goes on answering: to be started again would not help.
+    // The health endpoints still succeed, because a restart would not help.
     for path in ["/healthz", "/readyz"] {
         guarded.guards.each[0].answers(path);
     }
     api.set_mode(Mode::Pass);
     guarded.judges();
     guarded.guards.each[0].process.must_run();
-    assert_eq!(begun(&guarded), before, "it was started again");
+    assert_eq!(begun(&guarded), before, "the replica was restarted");
 }
 
 const KIND: &str = "podchaos.chaos-mesh.org";
 
-/// A schedule of experiments of a kind that need not be there.
+/// Returns a Schedule of PodChaos, which does not need the PodChaos CRD to exist.
 fn schedule(pods: usize) -> Value {
     let mut object = chaos("scheduled", pods);
     let experiment = object["spec"].take();
@@ -67,7 +67,7 @@ fn schedule(pods: usize) -> Value {
     object
 }
 
-/// A definition as it can be applied again.
+/// Gets the PodChaos CRD in a form that can be applied again.
 fn definition(bed: &Bed) -> Value {
     let mut definition = bed.kubectl(&["get", "crd", KIND]).json();
     definition["metadata"] = json!({"name": KIND});
@@ -76,7 +76,7 @@ fn definition(bed: &Bed) -> Value {
 }
 
 pub(crate) fn kinds_that_come_and_go_are_seen_as_they_do(bed: &Bed) {
-    let servers = Authority::new("firebreak bed: guards");
+    let servers = Authority::new("firebreak test: webhook CA");
     let settings = Settings {
         servers: Some(&servers),
         ..Settings::default()
@@ -87,14 +87,18 @@ pub(crate) fn kinds_that_come_and_go_are_seen_as_they_do(bed: &Bed) {
     bed.kubectl(&["delete", "crd", KIND, "--timeout=5m"])
         .succeeds();
     let log = || guarded.guards.each[0].process.log();
-    until("the kind is not watched any more", || {
+    until("the kind is no longer watched", || {
         let log = log();
         let told = log
             .lines()
-            .any(|line| line.contains("not served any more") && line.contains(KIND));
-        if told { Ok(()) } else { Err("it is") }
+            .any(|line| line.contains("resource is no longer served") && line.contains(KIND));
+        if told {
+            Ok(())
+        } else {
+            Err("the watch has not stopped")
+        }
     });
-    // What is left is judged as before.
+    // The remaining kinds are still judged.
     let told = guarded.tried(&schedule(2)).told();
     assert!(told.contains("MinHealthyBreached"), "{told}");
 
@@ -102,7 +106,8 @@ pub(crate) fn kinds_that_come_and_go_are_seen_as_they_do(bed: &Bed) {
     guarded.judges();
     guarded.create("first", 1).unwrap();
     guarded.is_seen();
-    // It counts because it is seen, not because of what was reserved for it.
+    // Delete the ledgers to show that the first object counts because it is in the cache, not
+    // because of its reservation.
     bed.kubectl(&["delete", "blastledgers", "--all", "--namespace=firebreak"])
         .succeeds();
     let denied = guarded.create("second", 1).unwrap_err();

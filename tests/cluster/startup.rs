@@ -1,5 +1,7 @@
-//! `cargo test --release --test cluster -- startup`: how long the guard takes from its start until it is
-//! ready, and the memory that it takes, with the pods of a large cluster to be listed.
+//! Startup benchmark: `cargo test --release --test cluster -- startup`.
+//!
+//! Measures the time until a replica is ready, and its memory use, when it has to list the pods of
+//! a large cluster.
 
 use std::time::Instant;
 
@@ -13,16 +15,16 @@ use crate::harness::replicas::Settings;
 use crate::harness::{Bed, until};
 use crate::schedules::number;
 
-/// How many pods there are where `FIREBREAK_PODS` does not say, how many are created at a time, and how often the guard is
-/// started.
+/// Number of pods if `FIREBREAK_PODS` is unset.
 const PODS: u64 = 10_000;
 const AT_ONCE: usize = 50;
 const STARTS: usize = 5;
 
-/// Measures, and says what it found.
+/// Runs the benchmark and prints the results.
 pub(crate) fn run(bed: &Bed) {
     bed.define_kinds();
-    let pods = usize::try_from(number("FIREBREAK_PODS", PODS)).expect("a number of pods");
+    let pods =
+        usize::try_from(number("FIREBREAK_PODS", PODS)).expect("FIREBREAK_PODS fits in a usize");
     let wanted = |kind: &str, object: &Value| object["kind"] == *kind;
     for kind in ["Namespace", "Pod"] {
         let objects = cluster::objects(pods).filter(|it| wanted(kind, it));
@@ -30,10 +32,12 @@ pub(crate) fn run(bed: &Bed) {
     }
     let mut guards = bed.serve(1, &Settings::default());
     let guard = &mut guards.each[0];
-    println!("pods | from start to ready | processor time of the guard | most memory");
+    println!("pods | time to ready | CPU time | peak memory");
     for _ in 0..STARTS {
         guard.process.signal("KILL");
-        until("it has ended", || guard.process.ended().ok_or("it runs"));
+        until("the process has exited", || {
+            guard.process.ended().ok_or("still running")
+        });
         let begun = Instant::now();
         guard.start_again();
         let ready = begun.elapsed().as_secs_f64();
@@ -45,15 +49,18 @@ pub(crate) fn run(bed: &Bed) {
     }
 }
 
-/// A pod as somebody may create it who is no controller; nobody places it, so that nothing runs it.
+/// Removes the owner and the server-set metadata so that a user can create the object. Pods get a
+/// nonexistent scheduler, so they never run.
 fn unowned(mut object: Value) -> Value {
-    let metadata = object["metadata"].as_object_mut().expect("a map");
+    let metadata = object["metadata"]
+        .as_object_mut()
+        .expect("metadata is an object");
     for given in ["ownerReferences", "resourceVersion", "uid"] {
         metadata.remove(given);
     }
     if object["kind"] == "Pod" {
-        object["metadata"]["annotations"]["nobody"] = json!("places it");
-        let spec = object["spec"].as_object_mut().expect("a map");
+        object["metadata"]["annotations"]["scheduling"] = json!("disabled");
+        let spec = object["spec"].as_object_mut().expect("spec is an object");
         spec.remove("nodeName");
         spec.insert("schedulerName".to_owned(), json!("nobody"));
     }
@@ -64,7 +71,7 @@ fn create(bed: &Bed, kind: &str, mut objects: impl Iterator<Item = Value>) {
     let kind = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", kind));
     let client = bed.admin_client();
     let one = |object: Value| {
-        let object: DynamicObject = serde_json::from_value(object).expect("an object");
+        let object: DynamicObject = serde_json::from_value(object).expect("the object is valid");
         let api = match &object.metadata.namespace {
             Some(namespace) => Api::namespaced_with(client.clone(), namespace, &kind),
             None => Api::<DynamicObject>::all_with(client.clone(), &kind),
@@ -72,7 +79,7 @@ fn create(bed: &Bed, kind: &str, mut objects: impl Iterator<Item = Value>) {
         async move {
             api.create(&PostParams::default(), &object)
                 .await
-                .expect("it is created")
+                .expect("the object is created")
         }
     };
     loop {

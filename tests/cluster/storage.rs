@@ -1,4 +1,4 @@
-//! The storage of backups is tried by the leader, with keys of its own namespace.
+//! Tests that the leader probes the backup storage, with credentials from its own namespace.
 
 use serde_json::json;
 
@@ -6,7 +6,7 @@ use crate::backup_dependencies::{Given, LONG};
 use crate::harness::{Bed, within};
 use crate::s3::{ID, SECRET, Store};
 
-/// Waits until the condition says this for this reason.
+/// Waits until the `StorageReachable` condition has the given status and reason.
 fn is_said(bed: &Bed, status: &str, reason: &str) {
     within(LONG, reason, || {
         let defaults = bed.kubectl(&["get", "backupdefaults", "tried"]).json();
@@ -46,7 +46,8 @@ pub(crate) fn it_is_tried_where_that_is_wanted(bed: &Bed) {
         "metadata": {"name": "percona-backup-minio-credentials", "namespace": "firebreak"},
         "stringData": {"AWS_ACCESS_KEY_ID": ID, "AWS_SECRET_ACCESS_KEY": SECRET}});
     bed.apply(secret.to_string());
-    // A change is tried at once; what could not be reached again in a while.
+    // A change triggers a probe at once. Otherwise unreachable storage is retried only after a
+    // delay.
     defaults["spec"]["jitterMinutes"] = json!(1);
     bed.apply(defaults.to_string());
     is_said(bed, "True", "WrittenAndDeleted");

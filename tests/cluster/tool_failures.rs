@@ -1,5 +1,5 @@
-//! Chaos tools in every mood. Whatever they say, and however late, the fault is ended, and the run says no more than
-//! what is known.
+//! Tests runs against chaos tools that are prompt, late, lying or stuck. In every case the fault is
+//! ended, and the run reports only what is known.
 
 use serde_json::{Value, json};
 
@@ -8,14 +8,14 @@ use crate::support::run_history::Story;
 use crate::support::runs::{Runs, text};
 use crate::support::tools::{Mood, RUNNER};
 
-/// What is injected, as a template that hits one of the pods with this label.
+/// Builds a chaos object template that targets one of the pods with the given `app` label.
 pub(crate) type Template = fn(&str) -> Value;
 
 fn pods(app: &str) -> Value {
     json!({"namespaces": [PLACE], "labelSelectors": {"app": app}})
 }
 
-/// A pod fails for a while: as long as it takes to look at what a run has made.
+/// Returns a pod-failure that lasts long enough for a test to inspect the run's chaos object.
 pub(crate) fn failure(app: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "spec": {"action": "pod-failure", "mode": "one", "duration": "45s", "selector": pods(app)}})
@@ -39,7 +39,7 @@ pub(crate) fn engine(app: &str) -> Value {
         "experiments": [{"name": "pod-delete", "spec": {"components": {"env": variables}}}]}})
 }
 
-/// An experiment with a template, carried out in a mood.
+/// Returns an experiment spec whose template makes the fake chaos tool behave as given.
 pub(crate) fn spec(template: Template, app: &str, mood: Mood) -> Value {
     let mut template = template(app);
     template["metadata"] = mood.metadata();
@@ -49,7 +49,7 @@ pub(crate) fn spec(template: Template, app: &str, mood: Mood) -> Value {
 const PASSED: (&str, &str) = ("Passed", "Recovered");
 const UNCONFIRMED: (&str, &str) = ("Inconclusive", "InjectionUnconfirmed");
 
-/// What the run is called, what is injected, how its tool is, and how it ends.
+/// Name of the run, template, behaviour of the tool, and expected outcome and reason.
 const MOODS: [(&str, Template, Mood, (&str, &str)); 9] = [
     ("fails", failure, Mood::Prompt, PASSED),
     ("fails-late", failure, Mood::Late, PASSED),
@@ -59,7 +59,7 @@ const MOODS: [(&str, Template, Mood, (&str, &str)); 9] = [
     ("killed-not", kill, Mood::Lying, UNCONFIRMED),
     ("engine", engine, Mood::Prompt, PASSED),
     ("engine-late", engine, Mood::Late, PASSED),
-    // It is completed, with the verdict `Fail`.
+    // The engine completes with the verdict `Fail`.
     ("engine-not", engine, Mood::Lying, UNCONFIRMED),
 ];
 
@@ -81,14 +81,14 @@ pub(crate) fn a_run_ends_as_its_pods_say_whatever_its_tool_does(runs: &Runs<'_>)
     runs.tools.were_let_be();
 }
 
-/// How what is stuck comes to an end.
+/// Way in which a stuck revert is resolved.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Way {
-    /// The tool comes back, and does what it was told.
+    /// The tool recovers and reverts the fault.
     ToolIsBack,
-    /// The pod that it holds is replaced, and takes the fault with it.
+    /// The affected pod is replaced, which removes the fault.
     PodIsReplaced,
-    /// The pod was gone from the beginning: nothing is waited for.
+    /// The pod was deleted at injection, so there is nothing to wait for.
     PodWasGone,
 }
 
@@ -121,7 +121,7 @@ pub(crate) fn what_does_not_end_is_told_and_kept_until_it_has(runs: &Runs<'_>) {
                 let path = format!("/api/v1/namespaces/{PLACE}/pods/{pod}");
                 runs.bed()
                     .request(("DELETE", &path), None)
-                    .expect("it is there");
+                    .expect("the pod is deleted");
             }
         }
     }
@@ -133,7 +133,7 @@ pub(crate) fn what_does_not_end_is_told_and_kept_until_it_has(runs: &Runs<'_>) {
     runs.tools.were_let_be();
 }
 
-/// The same, with a fault that is over when it is ended and not before.
+/// Extends the fault in a spec so that it lasts until the run is aborted.
 pub(crate) fn lasting(mut spec: Value) -> Value {
     let engine = "/template/spec/experiments/0/spec/components/env/0/value";
     for (path, lasts) in [("/template/spec/duration", "10m"), (engine, "600")] {
@@ -144,13 +144,11 @@ pub(crate) fn lasting(mut spec: Value) -> Value {
     spec
 }
 
-/// What a run is promised stays its own while its fault may be there, and the object that would end it as well.
+/// Asserts that a run keeps its reservation while its fault may be active, and that the chaos
+/// object, which is needed to revert it, still exists.
 fn is_kept(runs: &Runs<'_>, run: &Value) {
     let (name, uid) = (text(run, "/metadata/name"), text(run, "/metadata/uid"));
-    assert!(
-        !runs.promised(name).is_empty(),
-        "{name} is promised nothing"
-    );
+    assert!(!runs.promised(name).is_empty(), "{name} has no reservation");
     let made = runs.made(uid);
     assert_eq!(made.len(), 1, "{made:?}");
     assert!(
@@ -159,13 +157,13 @@ fn is_kept(runs: &Runs<'_>, run: &Value) {
     );
 }
 
-/// Has the controller of a PodChaos do again what it is asked for.
+/// Makes the fake controller of a PodChaos respond promptly again.
 fn comes_back(runs: &Runs<'_>, name: &str) {
     let path = format!("chaos-mesh.org/v1alpha1/namespaces/{PLACE}/podchaos/{name}");
     runs.patch(&path, &json!({"metadata": Mood::Prompt.metadata()}));
 }
 
-/// People were told that the fault did not end.
+/// Asserts that one `CleanupStuck` Event was emitted for the run.
 fn was_told(runs: &Runs<'_>, name: &str) {
     let field = format!("involvedObject.name={name},reason=CleanupStuck");
     let path = format!("/api/v1/namespaces/{PLACE}/events?fieldSelector={field}");

@@ -1,5 +1,4 @@
-//! An upgrade: what was installed by the last release gives way to what is installed now, and what people wrote
-//! in between goes on.
+//! Tests an upgrade from the last release: objects that users created with it keep working.
 
 use firebreak::cli::inputs::manifest::Reader;
 use jiff::{Timestamp, ToSpan as _};
@@ -10,10 +9,10 @@ use crate::support::guarded::{PLACE, PODS, chaos};
 use crate::support::installation::{INSTALL, path, remove, settled};
 use crate::support::runs::{Runs, recovery};
 
-/// What the last release installs; `make released` records it.
+/// Install manifest of the last release, recorded by `make released`.
 const BEFORE: &str = "tests/data/released/install.yaml";
 
-/// A policy, an exemption from it, and an experiment, all of the same name.
+/// Returns a policy, an exemption from it and an experiment, all with the same name.
 fn written() -> Vec<Value> {
     let now = Timestamp::now();
     let object = |kind: &str, spec: Value| {
@@ -32,13 +31,13 @@ fn written() -> Vec<Value> {
         ),
         object(
             "Exemption",
-            json!({"reason": "to last", "approvedBy": "whoever upgrades", "policies": ["kept"],
+            json!({"reason": "upgrade test", "approvedBy": "cluster administrator", "policies": ["kept"],
                 "permits": ["DurationExceeded"], "objects": {"names": ["exempted"]},
                 "from": (now - 1.hour()).to_string(), "until": (now + 24.hours()).to_string()}),
         ),
         object(
             "SanctionedExperiment",
-            json!({"hypothesis": "it gets over it", "workload": {"kind": "StatefulSet", "name": "ledger"},
+            json!({"hypothesis": "the workload recovers", "workload": {"kind": "StatefulSet", "name": "ledger"},
                 "native": {"podDelete": {"count": 1}}, "preflight": {"stableFor": "3s"},
                 "safety": {"minHealthy": 1},
                 "recovery": recovery("2s")}),
@@ -46,19 +45,19 @@ fn written() -> Vec<Value> {
     ]
 }
 
-/// What the API server has of them.
+/// Returns the stored specs of the objects.
 fn stored(bed: &Bed, written: &[Value]) -> Vec<Value> {
     let specs = written.iter().map(|object| {
-        let kind = object["kind"].as_str().expect("a kind");
+        let kind = object["kind"].as_str().expect("the object has a kind");
         let place = format!("--namespace={PLACE}");
         bed.kubectl(&["get", kind, "kept", &place]).json()["spec"].clone()
     });
     specs.collect()
 }
 
-/// Defines our kinds as the last release does.
+/// Applies the CRDs of the last release.
 fn define_before(bed: &Bed) {
-    let text = std::fs::read_to_string(path(BEFORE)).expect("a record");
+    let text = std::fs::read_to_string(path(BEFORE)).expect("the released manifest is readable");
     let all = Reader::default().read_text(BEFORE, &text).manifests;
     let all = all.iter().map(|it| it.object.value());
     let definitions = all.filter(|it| it["kind"] == "CustomResourceDefinition");
@@ -69,7 +68,8 @@ fn define_before(bed: &Bed) {
     settled(bed);
 }
 
-/// The last release with what people have written. Nobody answers for its webhooks here, so they come last.
+/// Installs the last release with the users' objects. Nothing serves its webhooks here, so they are
+/// registered last.
 fn install_before(bed: &Bed, written: &[Value]) {
     define_before(bed);
     bed.namespace(PLACE);
@@ -77,12 +77,12 @@ fn install_before(bed: &Bed, written: &[Value]) {
     bed.kubectl(&["apply", "-f", &path(BEFORE)]).succeeds();
 }
 
-/// The kinds that `docs/operations.md` has people copy.
+/// Kinds that `docs/operations.md` recommends backing up.
 const COPIED: &str = "blastradiuspolicies,exemptions,backupdefaults,sanctionedexperiments";
 
-/// Copies everything as that page says, loses it, and applies the copy.
+/// Backs up the objects as that page describes, deletes them, and restores them from the backup.
 fn comes_back_from_a_copy(bed: &Bed, written: &[Value]) {
-    let page = std::fs::read_to_string(path("docs/operations.md")).expect("a page");
+    let page = std::fs::read_to_string(path("docs/operations.md")).expect("the page is readable");
     let command = format!("kubectl get {COPIED} --all-namespaces --output yaml > ");
     assert!(page.contains(&command), "{command}");
     let before = stored(bed, written);
@@ -104,7 +104,7 @@ pub(crate) fn what_people_have_written_stays_in_force(bed: &Bed) {
     let before = stored(bed, &written);
     bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     assert_eq!(stored(bed, &written), before);
-    // The guards of this machine take the place of pods that nodes only play.
+    // Local processes replace firebreak's pods, which the nodes only simulate.
     let configurations = "validatingwebhookconfiguration,mutatingwebhookconfiguration";
     bed.kubectl(&["delete", configurations, "firebreak"])
         .succeeds();
@@ -126,7 +126,7 @@ pub(crate) fn what_people_have_written_stays_in_force(bed: &Bed) {
     runs.ends("after", ("Passed", "Recovered"));
     bed.all_ready(PLACE, "ledger", PODS);
     comes_back_from_a_copy(bed, &written);
-    // Who goes back loses nothing that the last release knows.
+    // A rollback loses no field that the last release supports.
     define_before(bed);
     assert_eq!(stored(bed, &written), before);
     drop(runs);
