@@ -1,24 +1,30 @@
-//! The tests that need a cluster: a real control plane, with the guard in its admission chain.
+//! End-to-end tests against a real control plane, with the guard (the validating webhook) in its
+//! admission chain.
 //!
-//! `cargo test --test cluster` runs them all, with a word after `--` those whose name has it in it.
-//! `cargo test --test cluster -- playground` leaves a cluster up to try things in, `dashboard` one that Prometheus reads, and
-//! `cargo test --release --test cluster -- latency` measures what the guard adds to a creation, and
-//! `cargo test --release --test cluster -- startup` how long it takes until it is ready.
-//! `cargo test --release --test cluster -- endurance` has a hundred creations a second while everything fails in turn, and
-//! `cargo test --test cluster -- schedules` has experiments run every minute while leaders are killed.
-//! Building the control plane needs Go; where that is missing the tests are ignored, and in continuous
-//! integration (`CI` is set) they fail.
+//! `cargo test --test cluster` runs all tests. An argument after `--` filters them by name, or
+//! selects one of these commands:
+//!
+//! - `playground` leaves a cluster running for manual testing.
+//! - `dashboard` does the same, with a Prometheus that scrapes firebreak.
+//! - `latency` (with `--release`) measures the latency that the guard adds to a create request.
+//! - `startup` (with `--release`) measures the time until the guard is ready.
+//! - `endurance` (with `--release`) sends 100 create requests per second while each component fails
+//!   in turn.
+//! - `schedules` runs experiments every minute while leaders are killed.
+//!
+//! Building the control plane requires Go. Without Go the tests are ignored, or fail if `CI` is
+//! set.
 
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::panic,
-    reason = "tests stop at the first surprise"
+    reason = "tests panic on the first unexpected result"
 )]
 #![allow(
     clippy::disallowed_methods,
     clippy::print_stdout,
-    reason = "tests read files, start programs and say what they do"
+    reason = "tests read files, spawn processes and print their progress"
 )]
 
 mod aborts;
@@ -30,7 +36,7 @@ mod basics;
 #[allow(
     dead_code,
     unused_imports,
-    reason = "a bed offers what its tests will need next"
+    reason = "the harness has helpers that no test uses yet"
 )]
 mod harness;
 mod bypasses;
@@ -75,17 +81,17 @@ use harness::{Bed, Programs};
 use libtest_mimic::{Arguments, Trial};
 use support::concurrent::{Shared, Together};
 
-/// A test, or something else to do with a cluster: its name, and how it is done.
+/// A named test or command that needs a cluster.
 type Test = (&'static str, fn(&Bed));
 
-/// The tests of a module, by their names.
+/// Lists test functions together with their `module::name`.
 macro_rules! tests {
     ($($module:ident: $($name:ident),+;)+) => {
         &[$($((concat!(stringify!($module), "::", stringify!($name)), $module::$name)),+),+]
     };
 }
 
-/// Every test there is, in the order in which they run.
+/// Tests that have exclusive use of a cluster, in the order in which they run.
 const TESTS: &[Test] = tests! {
     basics: accounts_are_who_they_say, pods_of_a_stateful_set_come_back,
         what_is_stored_outlives_etcd_and_the_api_server, stand_ins_are_named_as_the_real_kinds,
@@ -136,7 +142,7 @@ const TESTS: &[Test] = tests! {
     playground: a_pod_of_the_example_database_is_deleted_and_its_recovery_is_measured;
 };
 
-/// Those that go on at the same time, after all others.
+/// Tests that run concurrently on one cluster, after all others.
 const TOGETHER: &[Shared] = tests! {
     scheduling: a_pod_is_deleted_comes_back_and_its_recovery_is_measured,
         what_only_says_that_it_is_of_a_run_is_denied, a_run_that_is_deleted_is_ended_and_leaves_nothing,
@@ -148,7 +154,7 @@ const TOGETHER: &[Shared] = tests! {
     tool_failures: a_run_ends_as_its_pods_say_whatever_its_tool_does, what_does_not_end_is_told_and_kept_until_it_has;
 };
 
-/// What else can be done with a cluster.
+/// Commands that use a cluster but are not tests.
 const COMMANDS: &[Test] = &[
     ("playground", playground::run),
     ("dashboard", playground::dashboard),
@@ -171,18 +177,18 @@ fn main() -> ExitCode {
     let alone = TESTS.iter().filter(|(name, _)| is_wanted(&arguments, name));
     let wanted = alone.count() + usize::from(!together.is_empty());
     let programs = if arguments.list || wanted == 0 {
-        Err("nothing is to be run".to_owned())
+        Err("no tests to run".to_owned())
     } else {
         Programs::find()
     };
     let missing = programs.as_ref().err().cloned();
     if let (Some(missing), true) = (&missing, wanted > 0 && !arguments.list) {
-        println!("THERE IS NO CLUSTER: {missing}");
+        println!("NO TEST CLUSTER AVAILABLE: {missing}");
     }
     if let Ok(programs) = programs {
         support::pool::start(&programs, support::pool::wanted(wanted));
     }
-    // Each test has a cluster for itself.
+    // Each test has exclusive use of a cluster.
     arguments.test_threads = Some(support::pool::wanted(wanted));
     let together = Arc::new(together);
     let shared = TOGETHER.iter().map(|(name, _)| {
@@ -229,7 +235,7 @@ fn trial(
     Trial::test(name, run).with_ignored_flag(ignored)
 }
 
-/// Whether the filters of the command line let a test through.
+/// Whether a test matches the filters on the command line.
 fn is_wanted(arguments: &Arguments, name: &str) -> bool {
     let matches = |word: &String| {
         if arguments.exact {

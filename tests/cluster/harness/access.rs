@@ -1,4 +1,4 @@
-//! Ways into the API server: who asks, and what shows it.
+//! Kubeconfigs and credentials for the API server.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 
 use super::authority::Issued;
 
-/// What shows who asks.
+/// Credential that authenticates a client.
 pub(crate) enum Proof<'a> {
     Certificate(&'a Issued),
     Token(&'a str),
 }
 
-/// The address of an API server, and who vouches for it.
+/// URL and CA certificate of an API server.
 #[derive(Clone)]
 pub(crate) struct Door {
     pub(crate) url: String,
@@ -21,7 +21,7 @@ pub(crate) struct Door {
 }
 
 impl Door {
-    /// What clients need to come in with this proof, as a kubeconfig in JSON.
+    /// Returns a JSON kubeconfig that connects with this credential.
     pub(crate) fn kubeconfig(&self, proof: &Proof<'_>) -> Value {
         json!({
             "apiVersion": "v1",
@@ -37,7 +37,7 @@ impl Door {
     }
 }
 
-/// The user of a kubeconfig.
+/// Returns the `user` entry of a kubeconfig.
 pub(crate) fn user(proof: &Proof<'_>) -> Value {
     match proof {
         Proof::Certificate(issued) => json!({
@@ -48,7 +48,7 @@ pub(crate) fn user(proof: &Proof<'_>) -> Value {
     }
 }
 
-/// Writes a file of the run, and says where it is.
+/// Writes a file into `dir` and returns its path.
 pub(crate) fn file(folder: &Path, name: &str, text: impl AsRef<[u8]>) -> PathBuf {
     let path = folder.join(name);
     fs::write(&path, text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));

@@ -1,5 +1,5 @@
-//! The API server asked from this process. `kubectl` is what users have, and each call of it takes a tenth of a
-//! second of a processor: whoever waits asks too often for that.
+//! In-process requests to the API server. Users have `kubectl`, but each call of it costs 0.1 s of
+//! CPU time, which is too much for polling.
 
 use std::time::Duration;
 
@@ -11,10 +11,9 @@ use tokio::time::timeout;
 
 use super::{Bed, patiently, until};
 
-/// How long an answer may take.
 const PATIENCE: Duration = Duration::from_secs(90);
 
-/// A request to the API server: what it answers, or what it complains of.
+/// Sends a request to the API server. Returns the response body or the error message.
 pub(crate) async fn ask(
     client: &Client,
     (method, path): (&str, &str),
@@ -27,12 +26,14 @@ pub(crate) async fn ask(
     let bytes = body.map(|it| it.to_string().into_bytes());
     let request = Request::builder().method(method).uri(path);
     let request = request.header("content-type", kind);
-    let request = request.body(bytes.unwrap_or_default()).expect("a request");
+    let request = request
+        .body(bytes.unwrap_or_default())
+        .expect("the request should be valid");
     let answer: Result<Value, kube::Error> = client.request(request).await;
     answer.map_err(|error| error.to_string())
 }
 
-/// Work that goes on until this is dropped.
+/// A background task that is aborted on drop.
 pub(crate) struct Beside(JoinHandle<()>);
 
 impl Drop for Beside {
@@ -42,7 +43,7 @@ impl Drop for Beside {
 }
 
 impl Bed {
-    /// A request of an administrator: what is answered, or complained of.
+    /// Sends a request as admin. Returns the response body or the error message.
     pub(crate) fn request(
         &self,
         (method, path): (&str, &str),
@@ -50,28 +51,29 @@ impl Bed {
     ) -> Result<Value, String> {
         let client = self.api.get_or_init(|| self.admin_client());
         let answer = async { timeout(PATIENCE, ask(client, (method, path), body)).await };
-        let late = |_| Err(format!("{method} {path}: no answer within {PATIENCE:?}"));
+        let late = |_| Err(format!("{method} {path}: no response within {PATIENCE:?}"));
         self.wait(answer).unwrap_or_else(late)
     }
 
-    /// What stands at a path. The first answer after the API server was away may be that it is.
+    /// Gets the object at `path`, with retries: the first request after an API server outage may
+    /// still fail.
     pub(crate) fn get(&self, path: &str) -> Value {
         until(path, || self.request(("GET", path), None))
     }
 
-    /// The objects of a list.
+    /// Returns the items of the list at `path`.
     pub(crate) fn list(&self, path: &str) -> Vec<Value> {
         let list = self.get(path);
         list["items"].as_array().cloned().unwrap_or_default()
     }
 
-    /// Makes an object, whose plural is given.
+    /// Creates an object. `plural` is the name of its resource.
     pub(crate) fn create(&self, object: &Value, plural: &str) -> Result<Value, String> {
         let path = collection(object, plural);
         let name = object["metadata"]["name"].as_str().unwrap_or_default();
         let (own, mut again) = (format!("{path}/{name}"), false);
         patiently(|| match self.request(("POST", &path), Some(object)) {
-            // It was made, and nobody could say so in time.
+            // An earlier attempt timed out but did create the object.
             Err(why) if again && why.contains("already exists") => {
                 self.request(("GET", &own), None)
             }
@@ -82,15 +84,17 @@ impl Bed {
         })
     }
 
-    /// Has something go on beside the test, until what is given back is dropped.
+    /// Runs a task in the background until the returned handle is dropped.
     pub(crate) fn beside(&self, work: impl Future<Output = ()> + Send + 'static) -> Beside {
         Beside(self.runtime.spawn(work))
     }
 }
 
-/// The path of the objects of a kind, in the namespace of one of them.
+/// Returns the collection path for an object's kind and namespace.
 fn collection(object: &Value, plural: &str) -> String {
-    let version = object["apiVersion"].as_str().expect("an API version");
+    let version = object["apiVersion"]
+        .as_str()
+        .expect("the object should have an apiVersion");
     let root = if version.contains('/') { "apis" } else { "api" };
     match object["metadata"]["namespace"].as_str() {
         Some(place) => format!("/{root}/{version}/namespaces/{place}/{plural}"),

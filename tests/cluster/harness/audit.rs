@@ -1,4 +1,4 @@
-//! What the API server noted of who asked for what.
+//! Reads the API server's audit log.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -10,29 +10,29 @@ use serde_json::Value;
 use super::Bed;
 use super::control_plane::lock;
 
-/// The account of the guard.
+/// Username of the guard's ServiceAccount.
 pub(crate) const ACCOUNT: &str = "system:serviceaccount:firebreak:firebreak";
 
-/// An account that may look and nothing else.
+/// Username of a read-only ServiceAccount.
 pub(crate) const VIEWER: &str = "system:serviceaccount:firebreak:viewer";
 
-/// One request.
+/// One request in the audit log.
 #[derive(Clone)]
 pub(crate) struct Asked {
     pub(crate) by: String,
     pub(crate) verb: String,
     pub(crate) group: String,
-    /// With its subresource, such as `pods/eviction`.
+    /// Resource including its subresource, such as `pods/eviction`.
     pub(crate) resource: String,
     pub(crate) name: String,
     pub(crate) code: u64,
-    /// Whether whoever asked has no right to.
+    /// Whether authorization denied the request.
     pub(crate) forbidden: bool,
-    /// Whether nothing was to come of it.
+    /// Whether the request was a dry run.
     pub(crate) dry: bool,
-    /// The one instance that was meant, where the guard has removed a pod.
+    /// UID precondition of the request, if the guard deleted a pod.
     pub(crate) uid: String,
-    /// What the guard has noted beside it.
+    /// Audit annotations added by the guard.
     pub(crate) said: BTreeMap<String, String>,
 }
 
@@ -42,7 +42,7 @@ impl Asked {
     }
 }
 
-/// What was read of the log so far: it grows long, and whoever waits asks again and again.
+/// The events read so far. The log is read incrementally, because it grows large and tests poll it.
 #[derive(Default)]
 pub(super) struct Noted {
     read: u64,
@@ -56,11 +56,11 @@ impl Noted {
         let mut log = BufReader::new(log);
         let mut line = Vec::new();
         while log.read_until(b'\n', &mut line)? > 0 {
-            // The last line may be under way.
+            // The last line may be only partly written.
             if !line.ends_with(b"\n") {
                 break;
             }
-            self.read += u64::try_from(line.len()).expect("a length");
+            self.read += u64::try_from(line.len()).expect("the line length should fit in u64");
             let event = serde_json::from_slice(&line).ok();
             self.asked.extend(event.map(|it| asked(&it)));
             line.clear();
@@ -70,11 +70,11 @@ impl Noted {
 }
 
 impl Bed {
-    /// Every write, and every request of these accounts, in order.
+    /// Returns every write, and every request of [`ACCOUNT`] and [`VIEWER`], in order.
     pub(crate) fn asked(&self) -> Vec<Asked> {
         let mut noted = lock(&self.noted);
         let log = self.folder().join("audit.log");
-        noted.go_on(&log).expect("the audit log");
+        noted.go_on(&log).expect("the audit log should be readable");
         noted.asked.clone()
     }
 }
@@ -103,7 +103,7 @@ fn asked(event: &Value) -> Asked {
     }
 }
 
-/// The annotations of our webhooks, each without the name of the one that it is of.
+/// Returns the audit annotations of firebreak's webhooks, without the webhook name prefix.
 fn said(annotations: &Value) -> BTreeMap<String, String> {
     let all = annotations.as_object().into_iter().flatten();
     let own = all.filter_map(|(key, text)| {

@@ -1,4 +1,4 @@
-//! Certificate authorities that live as long as a run, and what they issue.
+//! Ephemeral CAs for one test run, and the certificates they issue.
 
 use rcgen::string::Ia5String;
 use rcgen::{
@@ -6,35 +6,37 @@ use rcgen::{
     KeyPair, KeyUsagePurpose, SanType,
 };
 
-/// An authority of this run.
+/// An ephemeral CA.
 pub(crate) struct Authority(CertifiedIssuer<'static, KeyPair>);
 
-/// A certificate and its key, PEM.
+/// A certificate and its private key, in PEM.
 pub(crate) struct Issued {
     pub(crate) certificate: String,
     pub(crate) key: String,
 }
 
 impl Authority {
-    /// Makes an authority of this name.
+    /// Creates a self-signed CA with this common name.
     pub(crate) fn new(name: &str) -> Self {
         let mut params = CertificateParams::default();
         params.distinguished_name.push(DnType::CommonName, name);
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-        let key = KeyPair::generate().expect("a key");
-        Self(CertifiedIssuer::self_signed(params, key).expect("an authority"))
+        let key = KeyPair::generate().expect("key generation should succeed");
+        Self(CertifiedIssuer::self_signed(params, key).expect("the CA should sign itself"))
     }
 
-    /// Its own certificate, PEM.
+    /// Returns the CA certificate in PEM.
     pub(crate) fn pem(&self) -> String {
         self.0.pem()
     }
 
-    /// A certificate for a server on this machine, also under `names`.
+    /// Issues a server certificate for the loopback address and for `names`.
     pub(crate) fn server(&self, names: &[&str]) -> Issued {
         let mut params = CertificateParams::default();
-        let dns = |name: &&str| SanType::DnsName(Ia5String::try_from(*name).expect("a name"));
+        let dns = |name: &&str| {
+            SanType::DnsName(Ia5String::try_from(*name).expect("the DNS name should be ASCII"))
+        };
         params.subject_alt_names = names.iter().map(dns).collect();
         let loopback = SanType::IpAddress(std::net::Ipv4Addr::LOCALHOST.into());
         params.subject_alt_names.push(loopback);
@@ -42,7 +44,7 @@ impl Authority {
         self.issue(&params)
     }
 
-    /// A certificate for a client: an account of this name, and of a group where one is given.
+    /// Issues a client certificate for a user and, optionally, a group.
     pub(crate) fn client(&self, name: &str, group: Option<&str>) -> Issued {
         let mut params = CertificateParams::default();
         let subject = &mut params.distinguished_name;
@@ -55,8 +57,10 @@ impl Authority {
     }
 
     fn issue(&self, params: &CertificateParams) -> Issued {
-        let key = KeyPair::generate().expect("a key");
-        let certificate = params.signed_by(&key, &self.0).expect("a certificate");
+        let key = KeyPair::generate().expect("key generation should succeed");
+        let certificate = params
+            .signed_by(&key, &self.0)
+            .expect("the CA should sign the certificate");
         Issued {
             certificate: certificate.pem(),
             key: key.serialize_pem(),
@@ -64,8 +68,8 @@ impl Authority {
     }
 }
 
-/// A key pair alone: the private key and the public one, PEM.
+/// Generates a key pair. Returns the private and the public key in PEM.
 pub(crate) fn key_pair() -> (String, String) {
-    let key = KeyPair::generate().expect("a key");
+    let key = KeyPair::generate().expect("key generation should succeed");
     (key.serialize_pem(), key.public_key_pem())
 }

@@ -1,4 +1,5 @@
-//! What a Service does for the API server: it passes connections on to whoever is ready.
+//! A TCP load balancer that stands in for a Service: it forwards the API server's connections to
+//! ready backends.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read as _, Write as _};
@@ -10,43 +11,43 @@ use std::time::Duration;
 
 use super::control_plane::lock;
 
-/// How long somebody may take to say how he is. Who is gone does not take any time.
+/// Timeout of probes and other plain HTTP requests. A backend that is down fails immediately.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Somebody who serves.
+/// A server behind the balancer.
 #[derive(Clone)]
 pub(crate) struct Backend {
-    /// Where reviews go.
+    /// Address that receives admission requests.
     pub(crate) address: SocketAddr,
-    /// Where `GET /readyz` says whether they may, without TLS; always where there is none.
+    /// Address that serves `GET /readyz` over plain HTTP. Without one, the backend is always ready.
     pub(crate) probe: Option<SocketAddr>,
 }
 
-/// What becomes of connections.
+/// Handling of connections.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// They are passed on, in turn.
+    /// Forward them round-robin.
     Pass,
-    /// They are closed: nobody is there.
+    /// Close them, as if no backend were running.
     Refuse,
-    /// They are taken, and nobody ever answers.
+    /// Accept them and never respond.
     Hold,
-    /// They stay open, and what is asked arrives; answers are kept back until they are passed on again.
+    /// Keep them open and forward requests, but hold back responses until the mode is `Pass` again.
     Mute,
 }
 
 struct Shared {
     backends: Mutex<Vec<Backend>>,
     mode: Mutex<Mode>,
-    /// Told when the mode changes.
+    /// Notified when the mode changes.
     changed: Condvar,
-    /// The callers' sides of open connections, by number.
+    /// Client sides of the open connections, by connection number.
     open: Mutex<BTreeMap<usize, TcpStream>>,
     turn: AtomicUsize,
     taken: AtomicUsize,
 }
 
-/// A listening port, and whom its connections are passed on to.
+/// A listening port and the backends that it forwards to.
 pub(crate) struct Balancer {
     port: u16,
     shared: Arc<Shared>,
@@ -55,8 +56,12 @@ pub(crate) struct Balancer {
 impl Balancer {
     /// Listens on a free port.
     pub(crate) fn new(backends: Vec<Backend>) -> Self {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a port");
-        let port = listener.local_addr().expect("its address").port();
+        let listener =
+            TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a loopback port should be free");
+        let port = listener
+            .local_addr()
+            .expect("the listener should have an address")
+            .port();
         let shared = Arc::new(Shared {
             backends: Mutex::new(backends),
             mode: Mutex::new(Mode::Pass),
@@ -78,13 +83,13 @@ impl Balancer {
         self.port
     }
 
-    /// Whom connections are passed on to from now on.
+    /// Replaces the backends for new connections.
     pub(crate) fn set(&self, backends: Vec<Backend>) {
         *lock(&self.shared.backends) = backends;
     }
 
-    /// What becomes of connections from now on. Those that are open are closed, unless their answers are
-    /// to be kept back, or were.
+    /// Changes the mode. Closes open connections, except when switching to `Mute` or from `Mute` to
+    /// `Pass`.
     pub(crate) fn set_mode(&self, mode: Mode) {
         let before = std::mem::replace(&mut *lock(&self.shared.mode), mode);
         self.shared.changed.notify_all();
@@ -97,14 +102,14 @@ impl Balancer {
         }
     }
 
-    /// How many connections there were so far.
+    /// Returns the number of connections accepted so far.
     pub(crate) fn taken(&self) -> usize {
         self.shared.taken.load(Ordering::SeqCst)
     }
 }
 
 impl Drop for Balancer {
-    /// Nobody waits for an answer any more.
+    /// Closes all connections, so that no client keeps waiting for a response.
     fn drop(&mut self) {
         self.set_mode(Mode::Refuse);
     }
@@ -129,7 +134,7 @@ impl Shared {
             return;
         };
         let Ok(back) = there.try_clone() else { return };
-        // What goes through is small and asked for by somebody who waits.
+        // Messages are small, and the client is waiting for them.
         for side in [&here, &there] {
             drop(side.set_nodelay(true));
         }
@@ -139,7 +144,7 @@ impl Shared {
         thread::spawn(move || answering.copy(number, [back, answered], true));
     }
 
-    /// Copies from one to the other until one of them ends; then both are closed.
+    /// Copies from one stream to the other until either closes, then closes both.
     fn copy(&self, number: usize, [mut from, mut to]: [TcpStream; 2], answers: bool) {
         let mut buffer = vec![0; 16 << 10];
         while let Ok(length @ 1..) = from.read(&mut buffer) {
@@ -150,14 +155,14 @@ impl Shared {
                 break;
             }
         }
-        // Either side may have gone already.
+        // Either side may be closed already.
         drop(from.shutdown(Shutdown::Both));
         drop(to.shutdown(Shutdown::Both));
         lock(&self.open).remove(&number);
     }
 
-    /// Waits while answers are kept back; whether they are passed on then. Where connections are
-    /// closed instead, what was kept back must not slip through before they are.
+    /// Blocks while responses are held back, then returns whether to forward them. If the new mode
+    /// closes connections, a held response must not get through before they are closed.
     fn may_answer(&self) -> bool {
         let mode = lock(&self.mode);
         let told = self.changed.wait_while(mode, |mode| *mode == Mode::Mute);
@@ -165,7 +170,7 @@ impl Shared {
         *mode == Mode::Pass
     }
 
-    /// The next that is ready.
+    /// Returns the next ready backend.
     fn ready(&self) -> Option<Backend> {
         let backends = lock(&self.backends).clone();
         let turn = self.turn.fetch_add(1, Ordering::SeqCst);
@@ -177,23 +182,23 @@ impl Shared {
     }
 }
 
-/// Whether `GET /readyz` is answered by 200.
+/// Whether `GET /readyz` returns 200.
 pub(crate) fn is_ready(probe: SocketAddr) -> bool {
     get(probe, "/readyz").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200"))
 }
 
-/// The answer to a `GET` without TLS, head and all.
+/// Sends a plain HTTP `GET` and returns the raw response, including headers.
 pub(crate) fn get(address: SocketAddr, path: &str) -> io::Result<String> {
     request(
         address,
-        &format!("GET {path} HTTP/1.1\r\nHost: bed\r\nConnection: close\r\n\r\n"),
+        &format!("GET {path} HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n"),
     )
 }
 
-/// The answer to a `POST` of JSON without TLS, head and all.
+/// Sends a plain HTTP `POST` with a JSON body and returns the raw response, including headers.
 pub(crate) fn post(address: SocketAddr, path: &str, body: &str) -> io::Result<String> {
     let length = body.len();
-    let head = "Content-Type: application/json\r\nHost: bed\r\nConnection: close";
+    let head = "Content-Type: application/json\r\nHost: test\r\nConnection: close";
     request(
         address,
         &format!("POST {path} HTTP/1.1\r\n{head}\r\nContent-Length: {length}\r\n\r\n{body}"),

@@ -1,4 +1,5 @@
-//! The control plane of a run: etcd, the API server, and those who work on what it holds.
+//! The control plane processes: etcd, the API server, the controller manager, the scheduler and
+//! KWOK.
 
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -13,7 +14,7 @@ use super::ports;
 use super::process::Process;
 use super::programs::Programs;
 
-/// The ports that a run keeps, also over restarts.
+/// Ports of a control plane, which stay the same across restarts.
 struct Ports {
     etcd: u16,
     peer: u16,
@@ -22,27 +23,27 @@ struct Ports {
     scheduler: u16,
 }
 
-/// The control plane of a run.
+/// The processes and files of one control plane.
 pub(crate) struct ControlPlane {
     folder: PathBuf,
     programs: Programs,
     ports: Ports,
-    /// Who issues what clients come in with.
+    /// CA that issues client certificates for the API server.
     clients: Authority,
-    /// Who issues what the API server shows to webhooks.
+    /// CA that issues the client certificate which the API server presents to webhooks.
     callers: Authority,
     door: Door,
     running: Mutex<BTreeMap<&'static str, Process>>,
 }
 
-/// Those who work on what the API server holds.
+/// Components that are clients of the API server.
 const WORKERS: [&str; 3] = ["kube-controller-manager", "kube-scheduler", "kwok"];
 
 impl ControlPlane {
-    /// Starts etcd and the API server, which is not ready yet.
+    /// Starts etcd and the API server, without waiting for them to be ready.
     pub(crate) fn start(folder: &Path, programs: Programs) -> Self {
         let [etcd, peer, api, controllers, scheduler] = ports::free();
-        let servers = Authority::new("firebreak bed: servers");
+        let servers = Authority::new("firebreak test: servers");
         let this = Self {
             folder: folder.to_owned(),
             programs,
@@ -53,8 +54,8 @@ impl ControlPlane {
                 controllers,
                 scheduler,
             },
-            clients: Authority::new("firebreak bed: clients"),
-            callers: Authority::new("firebreak bed: callers of webhooks"),
+            clients: Authority::new("firebreak test: clients"),
+            callers: Authority::new("firebreak test: webhook clients"),
             door: Door {
                 url: format!("https://127.0.0.1:{api}"),
                 authority: servers.pem(),
@@ -67,7 +68,7 @@ impl ControlPlane {
         this
     }
 
-    /// Starts those who work on what a ready API server holds.
+    /// Starts the components that need a ready API server.
     pub(crate) fn start_workers(&self) {
         for name in WORKERS {
             self.launch(name);
@@ -78,7 +79,7 @@ impl ControlPlane {
         &self.programs
     }
 
-    /// Starts one of the programs, on the ports and the data that it had before.
+    /// Starts a component, with the same ports and data as before.
     pub(crate) fn launch(&self, name: &'static str) {
         let arguments = match name {
             "etcd" => self.etcd(),
@@ -91,56 +92,56 @@ impl ControlPlane {
         lock(&self.running).insert(name, process);
     }
 
-    /// Kills one of the programs.
+    /// Kills a component.
     pub(crate) fn kill(&self, name: &str) {
         drop(lock(&self.running).remove(name));
     }
 
-    /// Sends one of the programs a signal: `STOP` makes it hang, `CONT` go on.
+    /// Sends a signal to a component: `STOP` suspends it and `CONT` resumes it.
     pub(crate) fn signal(&self, name: &str, signal: &str) {
         if let Some(process) = lock(&self.running).get(name) {
             process.signal(signal);
         }
     }
 
-    /// The way in.
+    /// Returns the URL and CA certificate of the API server.
     pub(crate) fn door(&self) -> &Door {
         &self.door
     }
 
-    /// Where a program is.
+    /// Returns the path of a binary.
     pub(crate) fn program(&self, name: &str) -> &Path {
         self.programs.path(name)
     }
 
-    /// Where the API server is.
+    /// Returns the address of the API server.
     pub(crate) fn address(&self) -> SocketAddr {
         SocketAddr::from((Ipv4Addr::LOCALHOST, self.ports.api))
     }
 
-    /// Where etcd serves clients, without TLS.
+    /// Returns the client address of etcd, which serves plain HTTP.
     pub(crate) fn etcd_address(&self) -> SocketAddr {
         SocketAddr::from((Ipv4Addr::LOCALHOST, self.ports.etcd))
     }
 
-    /// A kubeconfig for an account with a certificate, and of a group where one is given.
+    /// Returns a kubeconfig with a client certificate for a user and, optionally, a group.
     pub(crate) fn certified(&self, name: &str, group: Option<&str>) -> Value {
         let issued = self.clients.client(name, group);
         self.door.kubeconfig(&Proof::Certificate(&issued))
     }
 
-    /// The authority behind the certificate that the API server, named `kube-apiserver`, shows to
-    /// webhooks, PEM.
+    /// Returns the CA certificate, in PEM, that signs the API server's client certificate for
+    /// webhooks. That certificate is issued to `kube-apiserver`.
     pub(crate) fn webhook_client_authority(&self) -> String {
         self.callers.pem()
     }
 
-    /// Fails with the end of a log when something that was started is not running.
+    /// Panics with the tail of the log if a started component has exited.
     pub(crate) fn must_run(&self) {
         lock(&self.running).values_mut().for_each(Process::must_run);
     }
 
-    /// Ends every process.
+    /// Kills all processes.
     pub(crate) fn end(&self) {
         lock(&self.running).clear();
     }
@@ -155,10 +156,11 @@ impl ControlPlane {
         write("accounts.key", &private);
         write("accounts.pub", &public);
         write("clients.crt", &self.clients.pem());
-        // Newer API servers refuse to start when these two are one.
+        // Newer API servers refuse to start if the client CA and the request header CA are the
+        // same.
         write(
             "proxies.crt",
-            &Authority::new("firebreak bed: proxies").pem(),
+            &Authority::new("firebreak test: proxies").pem(),
         );
         let accounts = [
             (
@@ -181,7 +183,8 @@ impl ControlPlane {
         write("audit.yaml", &audit().to_string());
     }
 
-    /// Gives the API server a certificate for its calls of webhooks.
+    /// Returns the AdmissionConfiguration that gives the API server a client certificate for
+    /// webhooks.
     fn admission(&self) -> Value {
         let plugin = |name: &str| {
             json!({"name": name, "configuration": {
@@ -201,13 +204,13 @@ impl ControlPlane {
         let client = format!("http://127.0.0.1:{}", self.ports.etcd);
         let peer = format!("http://127.0.0.1:{}", self.ports.peer);
         flags(&[
-            ("name", "bed"),
+            ("name", "test"),
             ("data-dir", &self.path("etcd")),
             ("listen-client-urls", &client),
             ("advertise-client-urls", &client),
             ("listen-peer-urls", &peer),
             ("initial-advertise-peer-urls", &peer),
-            ("initial-cluster", &format!("bed={peer}")),
+            ("initial-cluster", &format!("test={peer}")),
             ("unsafe-no-fsync", "true"),
             ("log-level", "warn"),
         ])
@@ -243,7 +246,7 @@ impl ControlPlane {
             ),
             ("audit-policy-file", &self.path("audit.yaml")),
             ("audit-log-path", &self.path("audit.log")),
-            // It is read as one file, in MB.
+            // In MB. Prevents rotation, because tests read the log as one file.
             ("audit-log-maxsize", "10000"),
             ("cert-dir", &self.path("")),
         ])
@@ -265,7 +268,7 @@ impl ControlPlane {
                 &self.path("accounts.key"),
             ),
             ("use-service-account-credentials", "true"),
-            // Nodes that are played say nothing while the machine stands still, and are there all the same.
+            // Simulated nodes send no heartbeats while the host stalls, but must stay Ready.
             ("node-monitor-grace-period", "5m"),
         ])
     }
@@ -284,9 +287,9 @@ impl ControlPlane {
         flags(&[
             ("kubeconfig", &self.path("kwok.kubeconfig")),
             ("manage-all-nodes", "true"),
-            // Without it nodes, and so pods, come and go.
+            // Without node Leases, nodes flap, and so do their pods.
             ("node-lease-duration-seconds", "40"),
-            // Pods of Jobs are done at once, but for these.
+            // KWOK completes the pods of Jobs immediately, unless they have this annotation.
             (
                 "disregard-status-with-annotation-selector",
                 &format!("{}=true", super::nodes::TAKES_ITS_TIME),
@@ -299,8 +302,9 @@ impl ControlPlane {
     }
 }
 
-/// Every write, with who asked and what webhooks noted about it; of the guard, whatever it asks, and which
-/// instances of pods it removes.
+/// Returns the audit policy. It logs every write with its user and webhook annotations, every
+/// request of the guard and the viewer, and the body of the guard's pod deletions, which has the
+/// UID.
 fn audit() -> Value {
     let pods = json!([{"group": "", "resources": ["pods"]}]);
     json!({
@@ -321,7 +325,7 @@ fn flags(pairs: &[(&str, &str)]) -> Vec<String> {
     pairs.iter().map(flag).collect()
 }
 
-/// What a mutex holds, also after a test failed while it was held.
+/// Locks a mutex, even if a failed test has poisoned it.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex
         .lock()

@@ -1,5 +1,5 @@
-//! The kinds of chaos tools and database operators: their own definitions where they are at hand, and
-//! stand-ins of the same names where they are not.
+//! CRDs of chaos tools and database operators. Uses the upstream CRDs if they are available, and
+//! otherwise schemaless stubs with the same names.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,18 +8,19 @@ use serde_json::{Value, json};
 
 use super::{Bed, lock, until};
 
-/// Kinds of one group and version.
+/// Kinds that share an API group and version.
 pub(crate) struct Family {
     pub(crate) group: &'static str,
     pub(crate) version: &'static str,
-    /// Whether status is a subresource. Where it is not, whoever may write an object may write that too.
+    /// Whether `status` is a subresource. If not, any user who may write the object may also write
+    /// its status.
     pub(crate) status: bool,
     pub(crate) cluster_wide: bool,
     /// Kinds and their plurals.
     pub(crate) kinds: &'static [(&'static str, &'static str)],
 }
 
-/// What the tools and operators define, as far as the guard knows of it.
+/// Kinds of the tools and operators that the guard recognizes.
 #[rustfmt::skip]
 pub(crate) const FAMILIES: &[Family] = &[
     Family { group: "chaos-mesh.org", version: "v1alpha1", status: false, cluster_wide: false, kinds: &[
@@ -78,7 +79,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     ] },
 ];
 
-/// What only stand-ins are known of.
+/// Kinds that have only stub CRDs.
 #[rustfmt::skip]
 const OTHERS: &[Family] = &[
     Family { group: "chaosblade.io", version: "v1alpha1", status: true, cluster_wide: true, kinds: &[
@@ -89,7 +90,7 @@ const OTHERS: &[Family] = &[
     ] },
 ];
 
-/// The kinds of our own, which are defined by what is shipped.
+/// The kinds of firebreak itself, whose CRDs come from the shipped manifests.
 const OURS: Family = Family {
     group: "firebreak.dev",
     version: "v1alpha1",
@@ -106,30 +107,35 @@ const OURS: Family = Family {
     ],
 };
 
-/// The folders of foreign definitions, where they are at hand.
+/// Returns the directories with upstream CRDs, if any are available.
 pub(crate) fn folders() -> Vec<PathBuf> {
     let upstream = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
     let entries = fs::read_dir(upstream).into_iter().flatten();
-    let folders = entries.map(|entry| entry.expect("an entry").path().join("crds"));
+    let folders = entries.map(|entry| {
+        entry
+            .expect("the directory entry should be readable")
+            .path()
+            .join("crds")
+    });
     let mut folders: Vec<PathBuf> = folders.filter(|folder| folder.is_dir()).collect();
     folders.sort();
     folders
 }
 
 impl Bed {
-    /// Defines the foreign kinds and our own, and waits until all are served. The foreign ones are
-    /// defined once; ours may have been removed with an installation.
+    /// Installs the third-party CRDs and firebreak's own, and waits until all are served. The
+    /// third-party CRDs are installed once. The others may have been removed by an uninstall.
     pub(crate) fn define_kinds(&self) {
         self.kinds.call_once_force(|_| self.define_them());
         self.define_ours();
     }
 
-    /// Applies what is shipped, unless nobody has changed or removed it since the last time.
+    /// Applies the shipped CRDs, unless they are unchanged since the last call.
     fn define_ours(&self) {
         let mut left = lock(&self.ours);
         if left.is_empty() || *left != self.ours_are() {
             let ours = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/crds");
-            let file = ours.to_str().expect("a path");
+            let file = ours.to_str().expect("the path should be UTF-8");
             let apply = ["apply", "--server-side", "--force-conflicts", "-f", file];
             self.kubectl(&apply).succeeds();
             *left = self.ours_are();
@@ -137,7 +143,7 @@ impl Bed {
         self.is_served(&OURS);
     }
 
-    /// Which definitions of ours are there, and how often what each says was changed.
+    /// Returns the UID, generation and deletion timestamp of each firebreak CRD.
     fn ours_are(&self) -> Vec<String> {
         let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
         let kinds = OURS.kinds.iter();
@@ -176,7 +182,7 @@ impl Bed {
         }
     }
 
-    /// Waits until the kinds of a family are served.
+    /// Waits until the API server serves all kinds of a family.
     fn is_served(&self, family: &Family) {
         let path = format!("/apis/{}/{}", family.group, family.version);
         until(&format!("{path} is served"), || {
@@ -190,11 +196,15 @@ impl Bed {
     }
 }
 
-/// The definitions in a folder, without those of older releases, which are named after them: whoever wants one puts it into
-/// force.
+/// Returns the CRD files in a directory, except those of older releases (`crd-v*`). Tests that need
+/// an older release install it themselves.
 fn newest(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("a folder");
-    let files = entries.map(|entry| entry.expect("an entry").path());
+    let entries = fs::read_dir(folder).expect("the directory should be readable");
+    let files = entries.map(|entry| {
+        entry
+            .expect("the directory entry should be readable")
+            .path()
+    });
     let is_newest = |file: &PathBuf| {
         let name = file.file_stem().and_then(|it| it.to_str());
         let defines = file.extension().is_some_and(|it| it == "yaml");
@@ -205,7 +215,7 @@ fn newest(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// Whether all that is wrong is a definition that uses what older API servers do not know.
+/// Whether the only error is the one CRD that uses a CEL function which older API servers lack.
 fn is_expected(errors: &str) -> bool {
     errors.contains("undeclared reference to 'isIP'")
         && errors.matches("is invalid").count() == 1
@@ -219,7 +229,7 @@ impl Family {
             .map(|(kind, plural)| self.definition(kind, plural))
     }
 
-    /// A definition that takes everything.
+    /// Returns a stub CRD that accepts any fields.
     fn definition(&self, kind: &str, plural: &str) -> Value {
         let anything = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
         let mut version = json!({

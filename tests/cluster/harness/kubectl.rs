@@ -1,4 +1,4 @@
-//! `kubectl`, as the users of a cluster use it.
+//! Runs `kubectl` the way a user would.
 
 use std::io::Write as _;
 use std::path::Path;
@@ -9,20 +9,20 @@ use serde_json::Value;
 
 use super::{LONGEST, is_late};
 
-/// Calls that may have done what they were to although nobody could say so, and what is said the next time.
+/// Commands that may succeed despite a timeout, each with the error that a retry then gets.
 const DONE: [(&str, &str); 2] = [
     ("kubectl create", "(AlreadyExists)"),
     ("kubectl delete", "(NotFound)"),
 ];
 
-/// A call of `kubectl` that is being put together.
+/// Builder of a `kubectl` command.
 pub(crate) struct Kubectl {
     command: Command,
     shown: String,
     input: String,
 }
 
-/// How a call ended and what it wrote.
+/// Exit code and output of a `kubectl` command.
 pub(crate) struct Ended {
     pub(crate) code: Option<i32>,
     pub(crate) out: String,
@@ -35,7 +35,8 @@ impl Kubectl {
         let mut command = Command::new(program);
         command
             .env_remove("KUBECONFIG")
-            // It is over before its garbage is worth a quarter of its time.
+            // The process is short-lived, and would spend a quarter of its time on garbage
+            // collection.
             .env("GOGC", "400")
             .arg("--kubeconfig")
             .arg(kubeconfig)
@@ -47,25 +48,25 @@ impl Kubectl {
         }
     }
 
-    /// As somebody else: a person, or `system:serviceaccount:<namespace>:<name>`.
+    /// Impersonates a user, or `system:serviceaccount:<namespace>:<name>`.
     pub(crate) fn by(mut self, user: &str) -> Self {
         self.command.args(["--as", user]);
         self
     }
 
-    /// As somebody of this group; `by` says who.
+    /// Impersonates a group. Set the user with `as_user`.
     pub(crate) fn of_group(mut self, group: &str) -> Self {
         self.command.args(["--as-group", group]);
         self
     }
 
-    /// With this standard input.
+    /// Sets the standard input.
     pub(crate) fn input(mut self, text: impl Into<String>) -> Self {
         self.input = text.into();
         self
     }
 
-    /// Runs it, again while somebody does not answer in time.
+    /// Runs the command, and retries after timeouts.
     pub(crate) fn run(mut self) -> Ended {
         let (begun, mut ended) = (Instant::now(), self.once());
         while ended.code != Some(0) && is_late(&ended.err) && begun.elapsed() < LONGEST {
@@ -80,7 +81,7 @@ impl Kubectl {
         ended
     }
 
-    /// Runs it once, for who wants nobody to answer in time.
+    /// Runs the command without retries, for tests that expect a timeout.
     pub(crate) fn at_once(mut self) -> Ended {
         self.once()
     }
@@ -88,33 +89,33 @@ impl Kubectl {
     fn once(&mut self) -> Ended {
         let streams = self.command.stdin(Stdio::piped());
         let streams = streams.stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = streams.spawn().expect("kubectl starts");
-        let mut input = child.stdin.take().expect("it is piped");
+        let mut child = streams.spawn().expect("kubectl should start");
+        let mut input = child.stdin.take().expect("stdin should be piped");
         let text = self.input.clone();
         let writer = std::thread::spawn(move || {
-            // It need not read all of it: a refusal may come first.
+            // kubectl may fail before it has read all input.
             drop(input.write_all(text.as_bytes()));
         });
-        let output = child.wait_with_output().expect("kubectl ends");
-        writer.join().expect("a thread that ends");
+        let output = child.wait_with_output().expect("kubectl should exit");
+        writer.join().expect("the stdin writer should not panic");
         Ended::new(self.shown.clone(), &output)
     }
 
-    /// Runs it, and fails unless it succeeds. What it wrote.
+    /// Runs the command, asserts that it succeeds, and returns its stdout.
     pub(crate) fn succeeds(self) -> String {
         let ended = self.run();
         assert_eq!(ended.code, Some(0), "{}", ended.told());
         ended.out
     }
 
-    /// Runs it, and fails if it succeeds. What it complained of.
+    /// Runs the command, asserts that it fails, and returns its stderr.
     pub(crate) fn fails(self) -> String {
         let ended = self.run();
         assert_ne!(ended.code, Some(0), "{}", ended.told());
         ended.err
     }
 
-    /// Runs it with `-o json`, and reads that.
+    /// Runs the command with `-o json` and parses the output.
     pub(crate) fn json(mut self) -> Value {
         self.command.args(["-o", "json"]);
         let text = self.succeeds();
@@ -132,7 +133,7 @@ impl Ended {
         }
     }
 
-    /// The call and both streams, for messages of tests.
+    /// Formats the command, its exit code and both streams for assertion messages.
     pub(crate) fn told(&self) -> String {
         format!("{}: {:?}\n{}{}", self.shown, self.code, self.out, self.err)
     }

@@ -1,4 +1,5 @@
-//! Reviews without end, asked as the API server asks: HTTP/1.1 over TLS, on connections that are kept.
+//! Load generator that sends admission requests the way the API server does: HTTP/1.1 over TLS, on
+//! keep-alive connections.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -24,37 +25,37 @@ use super::control_plane::lock;
 use super::webhook::HOST;
 use super::{Bed, is_late, within};
 
-/// So many ask at the same time,
+/// Number of concurrent clients.
 const ASKERS: usize = 8;
-/// and each so often on one connection.
+/// Number of requests that a client sends on one connection.
 const A_CONNECTION: usize = 25;
-/// Who is wrong so often need not be asked again.
+/// Number of wrong or failed responses after which the load stops.
 const ENOUGH: usize = 20;
-/// How long the reviews may take that are still to come.
+/// Time limit for the remaining requests.
 const LONGEST: Duration = Duration::from_mins(20);
-/// For how long none of them may be answered as it should be.
+/// Longest accepted time without a correct response.
 const NONE: Duration = Duration::from_mins(5);
-/// What stands in an answer that lets nothing through.
+/// Substring of a response that denies the request.
 const DENIED: &str = "\"allowed\":false";
-/// Of so many reviews one may be denied because the API server did not tell in time what is reserved.
+/// Correct responses required for each denial caused by a timeout of the ledger in the API server.
 const FEW: usize = 50;
 
-/// What is asked, and what is to be answered.
+/// An AdmissionReview and its expected verdict.
 pub(crate) struct Question {
     pub(crate) review: Value,
-    /// For what it is denied, where it is.
+    /// Expected reason for the denial, or `None` if the request should be allowed.
     pub(crate) denied: Option<&'static str>,
 }
 
-/// What became of the reviews.
+/// Outcomes of the requests.
 #[derive(Default)]
 pub(crate) struct Tally {
     pub(crate) right: usize,
-    /// Those on which the API server did not tell in time what is reserved.
+    /// Number of denials caused by a timeout of the ledger in the API server.
     pub(crate) late: usize,
-    /// Other verdicts than were to be expected.
+    /// Responses with an unexpected verdict.
     pub(crate) wrong: Vec<String>,
-    /// No verdict at all.
+    /// Requests that got no verdict.
     pub(crate) failed: Vec<String>,
 }
 
@@ -66,20 +67,20 @@ struct Shared {
     tally: Mutex<Tally>,
 }
 
-/// Reviews without end.
+/// A running load generator.
 pub(crate) struct Load {
     shared: Arc<Shared>,
     askers: Vec<JoinHandle<()>>,
 }
 
-/// A connection, and how often it was used.
+/// A connection and the number of requests sent on it.
 struct Connection {
     sender: SendRequest<Full<Bytes>>,
     used: usize,
 }
 
 impl Bed {
-    /// Begins to ask whoever is behind a port on this machine and has a certificate of this authority.
+    /// Starts sending requests to a local port. The server must have a certificate from `ca`.
     pub(crate) fn ask(&self, port: u16, questions: Vec<Question>, authority: &str) -> Load {
         let shared = Arc::new(Shared {
             door: (Ipv4Addr::LOCALHOST, port).into(),
@@ -93,35 +94,39 @@ impl Bed {
         Load { shared, askers }
     }
 
-    /// Ends it when at least so many reviews were answered.
+    /// Waits for `at_least` correct responses or too many errors, then stops the load.
     pub(crate) fn answered(&self, load: Load, at_least: usize) -> Tally {
         let mut last = (0, Instant::now());
-        within(LONGEST, "enough reviews are answered", || {
-            let tally = lock(&load.shared.tally);
-            if tally.right > last.0 {
-                last = (tally.right, Instant::now());
-            }
-            assert!(
-                last.1.elapsed() < NONE,
-                "{} were right, and then none",
-                last.0
-            );
-            if tally.right >= at_least || tally.is_enough() {
-                Ok(())
-            } else {
-                Err(tally.right)
-            }
-        });
+        within(
+            LONGEST,
+            "enough admission requests get a correct response",
+            || {
+                let tally = lock(&load.shared.tally);
+                if tally.right > last.0 {
+                    last = (tally.right, Instant::now());
+                }
+                assert!(
+                    last.1.elapsed() < NONE,
+                    "no more correct responses after the first {}",
+                    last.0
+                );
+                if tally.right >= at_least || tally.is_enough() {
+                    Ok(())
+                } else {
+                    Err(tally.right)
+                }
+            },
+        );
         load.shared.ended.store(true, Ordering::SeqCst);
         for asker in load.askers {
-            self.wait(asker).expect("an asker ends");
+            self.wait(asker).expect("the client task should not panic");
         }
         std::mem::take(&mut lock(&load.shared.tally))
     }
 }
 
 impl Load {
-    /// Trusts these authorities alone, from the next connection on.
+    /// Trusts only these CA certificates on new connections.
     pub(crate) fn trust(&self, authorities: &str) {
         *lock(&self.shared.trusted) = trusting(authorities);
     }
@@ -132,22 +137,33 @@ impl Tally {
         self.wrong.len() + self.failed.len() >= ENOUGH
     }
 
-    /// Fails unless every review was answered as it should be.
+    /// Asserts that every request got the expected verdict, apart from a few timeouts.
     pub(crate) fn must_be_right(&self) {
         let (wrong, failed) = (&self.wrong, &self.failed);
-        println!("{} reviews, {} late", self.right, self.late);
-        assert!(self.late * FEW <= self.right, "{} were late", self.late);
+        println!(
+            "{} correct responses, {} ledger timeouts",
+            self.right, self.late
+        );
+        assert!(
+            self.late * FEW <= self.right,
+            "too many ledger timeouts: {}",
+            self.late
+        );
         assert!(
             failed.is_empty(),
-            "failed beside {}: {failed:#?}",
+            "{} responses were correct, but these requests failed: {failed:#?}",
             self.right
         );
-        assert!(wrong.is_empty(), "wrong beside {}: {wrong:#?}", self.right);
+        assert!(
+            wrong.is_empty(),
+            "{} responses were correct, but these were wrong: {wrong:#?}",
+            self.right
+        );
     }
 }
 
 impl Question {
-    /// How the answer differs from what is to be answered.
+    /// Describes the response if it is not the expected one.
     fn differs(&self, answer: &str) -> Option<String> {
         let answer: Value = serde_json::from_str(answer).unwrap_or_default();
         let response = &answer["response"];
@@ -188,7 +204,8 @@ async fn asker(shared: Arc<Shared>, first: usize) {
 }
 
 impl Shared {
-    /// The answer, on the connection that was kept while that is open.
+    /// Sends a request and returns the response body. Reuses the cached connection while it is
+    /// open.
     async fn answer(
         &self,
         kept: &mut Option<Connection>,
@@ -207,7 +224,9 @@ impl Shared {
             let request = Request::post("/validate?timeout=30s")
                 .header(header::HOST, HOST)
                 .header(header::CONTENT_TYPE, "application/json");
-            let request = request.body(Full::from(body.clone())).expect("a request");
+            let request = request
+                .body(Full::from(body.clone()))
+                .expect("the request should be valid");
             match connection.sender.try_send_request(request).await {
                 Ok(response) => {
                     let close = response.headers().get(header::CONNECTION);
@@ -217,7 +236,8 @@ impl Shared {
                     return answer;
                 }
                 Err(mut error) => {
-                    // It was closed before anything was sent: so the API server asks again, too.
+                    // The connection closed before anything was sent. The API server retries in
+                    // that case too.
                     let unsent = error.take_message().is_some();
                     if connection.used == 1 || !unsent {
                         return Err(format!("{:?}", error.into_error()));
@@ -231,7 +251,7 @@ impl Shared {
         let stream = TcpStream::connect(self.door).await;
         let stream = stream.map_err(|error| format!("connect: {error}"))?;
         let connector = TlsConnector::from(Arc::clone(&lock(&self.trusted)));
-        let name = ServerName::try_from(HOST).expect("a name");
+        let name = ServerName::try_from(HOST).expect("the host name should be valid");
         let stream = connector.connect(name, stream).await;
         let stream = stream.map_err(|error| format!("handshake: {error}"))?;
         let (sender, connection) = handshake(TokioIo::new(stream))
@@ -245,7 +265,9 @@ impl Shared {
 async fn read(response: Response<Incoming>) -> Result<String, String> {
     let status = response.status();
     let body = response.into_body().collect().await;
-    let body = body.map_err(|error| format!("answer: {error}"))?.to_bytes();
+    let body = body
+        .map_err(|error| format!("response body: {error}"))?
+        .to_bytes();
     let text = String::from_utf8_lossy(&body).into_owned();
     if status == StatusCode::OK {
         Ok(text)

@@ -1,8 +1,8 @@
-//! A real control plane for tests: etcd, the API server, the controllers, the scheduler, and nodes
-//! that KWOK plays.
+//! A real control plane for tests: etcd, the API server, the controller manager, the scheduler, and
+//! nodes simulated by KWOK.
 //!
-//! There are one or two for a run, because each takes seconds and a gigabyte. Tests have one for
-//! themselves one after the other, and tidy up after themselves.
+//! A test run starts only one or two, because each takes seconds to start and a gigabyte of memory.
+//! Tests use a cluster one at a time and clean up after themselves.
 
 mod access;
 mod api;
@@ -42,27 +42,29 @@ pub(crate) use process::Process;
 pub(crate) use programs::{Programs, firebreak, helm};
 pub(crate) use until::{LONGEST, is_late, patiently, stays, until, within};
 
-/// The number of one that is for one test: the others come before.
+/// Number of the temporary cluster that a single test may start. Pooled clusters have lower
+/// numbers.
 const ANOTHER: usize = 99;
 
-/// A control plane for tests.
+/// A running control plane, with helpers for tests.
 pub(crate) struct Bed {
     folder: PathBuf,
     control_plane: ControlPlane,
     admin: PathBuf,
-    /// Whether the kinds are defined; it takes long enough to be done once.
+    /// Guards the installation of third-party CRDs, which is slow enough to do only once.
     kinds: Once,
-    /// Our own definitions as they were last left.
+    /// Revisions of firebreak's own CRDs after they were last applied.
     ours: Mutex<Vec<String>>,
-    /// What the API server has noted.
+    /// The part of the API server's audit log that has been read.
     noted: Mutex<audit::Noted>,
-    /// A client of an administrator.
+    /// Cached admin client.
     api: OnceLock<kube::Client>,
     runtime: Runtime,
 }
 
 impl Bed {
-    /// Starts one, and waits until it is ready. Of several in a run each has a number.
+    /// Starts a cluster and waits until it is ready. `number` distinguishes the clusters of one
+    /// test run.
     pub(crate) fn start(programs: Programs, number: usize) -> Self {
         let begun = Instant::now();
         let folder = run_folder(number);
@@ -76,11 +78,11 @@ impl Bed {
             ours: Mutex::default(),
             noted: Mutex::default(),
             api: OnceLock::new(),
-            runtime: Runtime::new().expect("a runtime"),
+            runtime: Runtime::new().expect("the Tokio runtime should start"),
         };
         bed.ready();
         bed.control_plane.start_workers();
-        until("the namespace `default`", || {
+        until("the `default` ServiceAccount exists", || {
             bed.control_plane.must_run();
             let account = ["get", "serviceaccount", "default", "--namespace=default"];
             bed.answer(&account)
@@ -90,8 +92,8 @@ impl Bed {
         bed
     }
 
-    /// Has something done to another one, which is gone with all that is left in it: a new one takes less time than tidying
-    /// up a whole cluster.
+    /// Runs `test` on a new cluster, which is then discarded with everything in it. Starting a
+    /// cluster is faster than cleaning up a full one.
     pub(crate) fn leaving_another(&self, done: impl FnOnce(&Self)) {
         let another = Self::start(self.control_plane.programs().clone(), ANOTHER);
         let ended = catch_unwind(AssertUnwindSafe(|| done(&another)));
@@ -109,10 +111,10 @@ impl Bed {
         });
     }
 
-    /// A client of an administrator.
+    /// Creates an admin client.
     pub(crate) fn admin_client(&self) -> kube::Client {
-        let text = fs::read_to_string(&self.admin).expect("ours");
-        self.client(&serde_json::from_str(&text).expect("ours"))
+        let text = fs::read_to_string(&self.admin).expect("the kubeconfig should exist");
+        self.client(&serde_json::from_str(&text).expect("the kubeconfig should be JSON"))
     }
 
     fn answer(&self, arguments: &[&str]) -> Result<String, String> {
@@ -129,34 +131,34 @@ impl Bed {
         text.unwrap_or_default().to_owned()
     }
 
-    /// What the run leaves behind, logs among it.
+    /// Directory that holds the cluster's files, including logs.
     pub(crate) fn folder(&self) -> &Path {
         &self.folder
     }
 
-    /// Etcd, the API server and the others.
+    /// The control plane processes.
     pub(crate) fn control_plane(&self) -> &ControlPlane {
         &self.control_plane
     }
 
-    /// The kubeconfig of an administrator.
+    /// Path of the admin kubeconfig.
     pub(crate) fn kubeconfig(&self) -> &Path {
         &self.admin
     }
 
-    /// A call of `kubectl` by an administrator.
+    /// Builds a `kubectl` command that runs as admin.
     pub(crate) fn kubectl(&self, arguments: &[&str]) -> Kubectl {
         let program = self.control_plane.program("kubectl");
         Kubectl::new(program, &self.admin, arguments)
     }
 
-    /// Applies manifests, as an administrator.
+    /// Applies manifests as admin.
     pub(crate) fn apply(&self, manifests: impl Into<String>) {
         let apply = ["apply", "--server-side", "--force-conflicts", "-f", "-"];
         self.kubectl(&apply).input(manifests).succeeds();
     }
 
-    /// Lets somebody do everything, as far as RBAC is asked.
+    /// Grants a user all RBAC permissions.
     pub(crate) fn may_do_everything(&self, user: &str) {
         self.apply(format!(
             "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRoleBinding\n\
@@ -166,7 +168,7 @@ impl Bed {
         ));
     }
 
-    /// Removes a namespace and all that is in it.
+    /// Deletes a namespace and everything in it.
     pub(crate) fn forget(&self, namespace: &str) {
         let delete = [
             "delete",
@@ -178,62 +180,70 @@ impl Bed {
         self.kubectl(&delete).succeeds();
     }
 
-    /// Has etcd forget all but the present, as it does every few minutes.
+    /// Compacts etcd up to the current revision, as otherwise happens every few minutes.
     pub(crate) fn compact(&self) {
         let etcd = self.control_plane.etcd_address();
         let range = balancer::post(etcd, "/v3/kv/range", r#"{"key": "AA=="}"#).expect("etcd");
-        let revision = range.split_once("\"revision\":").expect("a revision").1;
+        let revision = range
+            .split_once("\"revision\":")
+            .expect("the etcd response should have a revision")
+            .1;
         let compaction = format!("{{\"revision\": {}, \"physical\": true}}", quoted(revision));
         let answer = balancer::post(etcd, "/v3/kv/compaction", &compaction).expect("etcd");
         assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     }
 
-    /// The same of several objects. A `List` would have kubectl fetch the schemas of all kinds, and a text
-    /// that begins with a brace is one JSON object to those of 1.30.
+    /// Applies several objects as admin, as YAML documents. A `List` would make kubectl fetch the
+    /// schemas of all kinds, and kubectl 1.30 reads input that starts with a brace as a single JSON
+    /// object.
     pub(crate) fn apply_all(&self, objects: impl IntoIterator<Item = Value>) {
         let documents: Vec<String> = objects.into_iter().map(|it| it.to_string()).collect();
         self.apply(format!("---\n{}", documents.join("\n---\n")));
     }
 
-    /// A kubeconfig of a service account, which is made if it is not there, with a token of its own.
+    /// Returns a kubeconfig with a new token for a ServiceAccount, which is created if it does not
+    /// exist.
     pub(crate) fn account(&self, namespace: &str, name: &str) -> Value {
         self.apply(format!(
             "apiVersion: v1\nkind: Namespace\nmetadata: {{name: {namespace}}}\n---\n\
              apiVersion: v1\nkind: ServiceAccount\nmetadata: {{name: {name}, namespace: {namespace}}}\n"
         ));
         let place = format!("--namespace={namespace}");
-        // An hour, which is usual, is less than the longest test takes.
+        // The longest test outlasts the default of one hour.
         let create = ["create", "token", name, &place, "--duration=24h"];
         let token = self.kubectl(&create).succeeds();
         let proof = access::Proof::Token(token.trim());
         self.control_plane.door().kubeconfig(&proof)
     }
 
-    /// A client of whoever the kubeconfig is for.
+    /// Creates a client from a kubeconfig.
     pub(crate) fn client(&self, kubeconfig: &Value) -> kube::Client {
-        let kubeconfig: Kubeconfig = serde_json::from_value(kubeconfig.clone()).expect("ours");
+        let kubeconfig: Kubeconfig =
+            serde_json::from_value(kubeconfig.clone()).expect("the kubeconfig should parse");
         self.wait(async {
             let options = KubeConfigOptions::default();
             let config = kube::Config::from_custom_kubeconfig(kubeconfig, &options);
-            kube::Client::try_from(config.await.expect("ours")).expect("a client")
+            kube::Client::try_from(config.await.expect("the kubeconfig should be valid"))
+                .expect("the client should build")
         })
     }
 
-    /// Waits for a future.
+    /// Runs a future to completion.
     pub(crate) fn wait<T>(&self, future: impl Future<Output = T>) -> T {
         self.runtime.block_on(future)
     }
 
-    /// Waits until whoever started the run wants it to end.
+    /// Waits for Ctrl-C or SIGTERM.
     pub(crate) async fn interrupted() {
-        let mut terminated = signal(SignalKind::terminate()).expect("a handler");
+        let mut terminated =
+            signal(SignalKind::terminate()).expect("the SIGTERM handler should install");
         tokio::select! {
             _ = tokio::signal::ctrl_c() => {}
             _ = terminated.recv() => {}
         }
     }
 
-    /// Ends the run when it is interrupted, and does this before.
+    /// On Ctrl-C or SIGTERM, calls `cleanup` and exits the process.
     pub(crate) fn when_interrupted(&self, end: impl FnOnce() + Send + 'static) {
         self.runtime.spawn(async {
             Self::interrupted().await;
@@ -242,27 +252,27 @@ impl Bed {
         });
     }
 
-    /// Ends every process; the folder goes too unless it is of use to somebody.
+    /// Kills all processes. Removes the cluster's directory unless a test failed.
     pub(crate) fn end(&self, failed: bool) {
         self.control_plane.end();
         if failed {
-            println!("logs of the control plane: {}", self.folder.display());
+            println!("control plane logs: {}", self.folder.display());
         } else {
             drop(fs::remove_dir_all(&self.folder));
         }
     }
 }
 
-/// An empty folder for one of this run.
+/// Creates an empty directory for one cluster of this test run.
 fn run_folder(number: usize) -> PathBuf {
     let name = format!("cluster-{}-{number}", std::process::id());
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_dir_all(&folder));
-    fs::create_dir_all(&folder).expect("a folder of the run");
+    fs::create_dir_all(&folder).expect("the cluster directory should be created");
     folder
 }
 
-/// The text in quotes at the beginning.
+/// Returns the first double-quoted substring.
 fn quoted(text: &str) -> &str {
     text.split('"').nth(1).unwrap_or_default()
 }

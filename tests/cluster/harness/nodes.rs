@@ -1,4 +1,4 @@
-//! Nodes that KWOK plays, and pods on them.
+//! Nodes simulated by KWOK, and the pods on them.
 
 use kube::Client;
 use serde_json::{Value, json};
@@ -6,10 +6,11 @@ use serde_json::{Value, json};
 use super::{Bed, ask, until};
 use crate::support::runs::text;
 
-/// The annotation of pods that KWOK leaves alone. It would end those of Jobs at once.
+/// Annotation for pods that KWOK must ignore. KWOK would otherwise complete the pods of Jobs
+/// immediately.
 pub(crate) const TAKES_ITS_TIME: &str = "takes-its-time";
 
-/// The nodes, one in each zone.
+/// Name and zone of each node. There is one node per zone.
 pub(crate) const NODES: [(&str, &str); 3] = [
     ("worker-1a", "us-east-1a"),
     ("worker-1c", "us-east-1c"),
@@ -17,7 +18,7 @@ pub(crate) const NODES: [(&str, &str); 3] = [
 ];
 
 impl Bed {
-    /// Three nodes in three zones, ready. Twice is once.
+    /// Ensures that three nodes in three zones exist and are ready. Idempotent.
     pub(crate) fn nodes(&self) {
         let there = self.list("/api/v1/nodes");
         let stands = |(name, zone): &(&str, &str)| {
@@ -40,26 +41,30 @@ impl Bed {
         self.kubectl(&wait).succeeds();
     }
 
-    /// A StatefulSet, its pods labelled `app=<name>` and ready.
+    /// Creates a StatefulSet with pods labelled `app=<name>`, and waits until they are ready.
     pub(crate) fn stateful_set(&self, namespace: &str, name: &str, replicas: usize) {
         self.namespace(namespace);
         self.apply(stateful_set(namespace, name, replicas).to_string());
         self.all_ready(namespace, name, replicas);
     }
 
-    /// Waits until as many pods labelled `app=<name>` are ready, none of them about to go.
+    /// Waits until exactly `replicas` pods labelled `app=<name>` are ready and not terminating.
     pub(crate) fn all_ready(&self, namespace: &str, name: &str, replicas: usize) {
-        until(&format!("{replicas} pods of {namespace}/{name}"), || {
-            let ready = self.pods(namespace, &format!("app={name}")).len();
-            if ready == replicas {
-                Ok(())
-            } else {
-                Err(ready)
-            }
-        });
+        until(
+            &format!("{replicas} pods of {namespace}/{name} are ready"),
+            || {
+                let ready = self.pods(namespace, &format!("app={name}")).len();
+                if ready == replicas {
+                    Ok(())
+                } else {
+                    Err(ready)
+                }
+            },
+        );
     }
 
-    /// Name and uid of each ready pod that a selector matches and that is not about to go.
+    /// Returns the name and UID of each pod that matches the selector, is ready and is not
+    /// terminating.
     pub(crate) fn pods(&self, namespace: &str, selector: &str) -> Vec<(String, String)> {
         let list = self.list(&format!(
             "/api/v1/namespaces/{namespace}/pods?labelSelector={selector}"
@@ -76,11 +81,11 @@ impl Bed {
             .collect()
     }
 
-    /// A namespace. Twice is once.
+    /// Ensures that a namespace exists. Idempotent.
     pub(crate) fn namespace(&self, name: &str) {
         let metadata = json!({"name": name});
         let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata});
-        until(&format!("the namespace {name}"), || {
+        until(&format!("namespace {name} exists"), || {
             let made = self.request(("POST", "/api/v1/namespaces"), Some(&namespace));
             match made {
                 Err(why) if !why.contains("already exists") => Err(why),
@@ -90,7 +95,7 @@ impl Bed {
     }
 }
 
-/// A StatefulSet whose pods are labelled `app=<name>` and go at once when they are deleted.
+/// Returns a StatefulSet whose pods are labelled `app=<name>` and have no termination grace period.
 pub(crate) fn stateful_set(namespace: &str, name: &str, replicas: usize) -> Value {
     let labels = json!({"app": name});
     json!({
@@ -133,7 +138,7 @@ fn is_ready(pod: &Value) -> bool {
     pod["metadata"]["deletionTimestamp"].is_null() && ready.next().is_some()
 }
 
-/// Begins and ends the pods that KWOK leaves alone, as their nodes would.
+/// Starts and terminates the pods that KWOK ignores, as a kubelet would.
 pub(crate) async fn slow_pods(client: &Client) -> Result<(), String> {
     let pods = ask(client, ("GET", "/api/v1/pods"), None).await?;
     let pods = pods["items"].as_array().into_iter().flatten();

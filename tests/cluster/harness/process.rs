@@ -1,4 +1,4 @@
-//! A child process that never outlives the test program, however that ends.
+//! A child process that never outlives the test process, regardless of how that exits.
 
 use std::ffi::OsStr;
 use std::fs::File;
@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
-/// Starts the program in `$@`, sends it every signal that is written to standard input, and kills it
-/// when standard input ends. The kernel ends it for a test program that was killed.
+/// Shell script that runs the command in `$@`, sends it each signal named on standard input, and
+/// kills it when standard input closes. The kernel closes it if the test process is killed.
 const SUPERVISOR: &str = r#"
 exec 3<&0
 "$@" 3<&- </dev/null &
@@ -25,7 +25,7 @@ kill -s KILL "$watcher" 2>/dev/null
 exit "$code"
 "#;
 
-/// A running program, and where it logs.
+/// A running process and its log file.
 pub(crate) struct Process {
     name: String,
     log: PathBuf,
@@ -33,7 +33,7 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    /// Starts `program`; what it writes goes to the end of `<folder>/<name>.log`.
+    /// Starts `binary` and appends its output to `<dir>/<name>.log`.
     pub(crate) fn start<A: AsRef<OsStr>>(
         name: &str,
         folder: &Path,
@@ -42,8 +42,8 @@ impl Process {
     ) -> Self {
         let mut command = Command::new("sh");
         command
-            // Programs in Go collect their garbage half as often, for half as much memory again: processors are what a
-            // run lacks.
+            // Makes Go processes collect garbage half as often, for 50% more memory. The tests are
+            // CPU-bound.
             .env("GOGC", "200")
             .args(["-c", SUPERVISOR, "sh"])
             .arg(program)
@@ -57,9 +57,13 @@ impl Process {
         let writer = writer.unwrap_or_else(|error| panic!("{}: {error}", log.display()));
         let supervisor = command
             .stdin(Stdio::piped())
-            .stdout(writer.try_clone().expect("a second handle"))
+            .stdout(
+                writer
+                    .try_clone()
+                    .expect("the log file handle should be cloned"),
+            )
             .stderr(writer)
-            // Ctrl-C is for the test program; this one ends when that has.
+            // Ctrl-C should reach only the test process. The child exits when that does.
             .process_group(0)
             .spawn()
             .unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -72,29 +76,35 @@ impl Process {
 
     /// Sends a signal, such as `TERM`, `STOP` or `CONT`.
     pub(crate) fn signal(&self, signal: &str) {
-        let mut input = self.supervisor.stdin.as_ref().expect("it was not ended");
+        let mut input = self
+            .supervisor
+            .stdin
+            .as_ref()
+            .expect("stdin should be open until drop");
         writeln!(input, "{signal}").unwrap_or_else(|error| panic!("{}: {error}", self.name));
     }
 
-    /// How it ended, if it has.
+    /// Returns the exit status, or `None` while the process is running.
     pub(crate) fn ended(&mut self) -> Option<ExitStatus> {
-        self.supervisor.try_wait().expect("a child of ours")
+        self.supervisor
+            .try_wait()
+            .expect("the supervisor should be our child")
     }
 
-    /// The most memory that it has held, in KiB, where the system says so.
+    /// Returns the peak resident memory in KiB, if `/proc` reports it.
     pub(crate) fn most_memory(&self) -> Option<u64> {
         self.told("VmHWM:")
     }
 
-    /// The memory that it holds, the same way.
+    /// Returns the current resident memory in KiB, if `/proc` reports it.
     pub(crate) fn memory(&self) -> Option<u64> {
         self.told("VmRSS:")
     }
 
-    /// The processor time that it has taken, where the system says so.
+    /// Returns the CPU time used so far, if `/proc` reports it.
     pub(crate) fn processor_time(&self) -> Option<Duration> {
         let hundredths = self.most("stat", |stat| {
-            // Its own and that of the kernel for it, the twelfth and thirteenth after its name.
+            // User and system time are the 12th and 13th fields after the process name.
             let times = stat.rsplit_once(") ")?.1.split(' ').skip(11).take(2);
             times.map(|it| it.parse::<u64>().ok()).sum()
         })?;
@@ -108,7 +118,8 @@ impl Process {
         })
     }
 
-    /// A figure in a file of the system about the program. That of the shell beside it is smaller.
+    /// Parses a value from a `/proc` file of the process. Takes the maximum over the supervisor's
+    /// children, because the other child, a shell, has the smaller value.
     fn most(&self, file: &str, figure: impl Fn(&str) -> Option<u64>) -> Option<u64> {
         let id = self.supervisor.id();
         let children = std::fs::read_to_string(format!("/proc/{id}/task/{id}/children")).ok()?;
@@ -116,20 +127,20 @@ impl Process {
         children.split_whitespace().filter_map(of).max()
     }
 
-    /// What it has written so far.
+    /// Returns the output logged so far.
     pub(crate) fn log(&self) -> String {
         let bytes = std::fs::read(&self.log).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Fails with the end of its log when it is not running any more.
+    /// Panics with the tail of the log if the process has exited.
     pub(crate) fn must_run(&mut self) {
         if let Some(status) = self.ended() {
             let log = self.log();
             let lines: Vec<&str> = log.lines().rev().take(15).collect();
             let end: Vec<&str> = lines.into_iter().rev().collect();
             panic!(
-                "{} ended with {status}, {}:\n{}",
+                "{} exited with {status}; tail of {}:\n{}",
                 self.name,
                 self.log.display(),
                 end.join("\n")
@@ -139,10 +150,10 @@ impl Process {
 }
 
 impl Drop for Process {
-    /// Kills it and waits until it is gone.
+    /// Kills the process and waits for it to exit.
     fn drop(&mut self) {
         drop(self.supervisor.stdin.take());
-        // It is our child: there is nothing to do about an error but to go on.
+        // The supervisor is our child, and an error could only be ignored here.
         drop(self.supervisor.wait());
     }
 }

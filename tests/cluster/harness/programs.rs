@@ -1,12 +1,12 @@
-//! Where the programs of the control plane come from: built from their sources, once, or found in
-//! `KUBEBUILDER_ASSETS`.
+//! Locates the control plane binaries. They are taken from `KUBEBUILDER_ASSETS`, or built from
+//! source once.
 
 use std::collections::BTreeMap;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// All that a control plane is made of.
+/// Names of the binaries that a control plane needs.
 const PROGRAMS: [&str; 6] = [
     "etcd",
     "kube-apiserver",
@@ -16,15 +16,15 @@ const PROGRAMS: [&str; 6] = [
     "kwok",
 ];
 
-/// The programs of a control plane, by name.
+/// Paths of the control plane binaries, by name.
 #[derive(Clone)]
 pub(crate) struct Programs(BTreeMap<&'static str, PathBuf>);
 
 impl Programs {
-    /// Finds every program, and builds what is not there.
+    /// Finds all binaries, and builds those that are missing.
     ///
     /// # Errors
-    /// With a sentence that says what is missing and what would help.
+    /// Returns a message that says what is missing and how to provide it.
     pub(crate) fn find() -> Result<Self, String> {
         let mut found = assets();
         let missing: Vec<&str> = PROGRAMS
@@ -36,7 +36,7 @@ impl Programs {
         }
         if !found.is_empty() {
             println!(
-                "KUBEBUILDER_ASSETS has no {}: built instead",
+                "KUBEBUILDER_ASSETS has no {}; building from source",
                 missing.join(", no ")
             );
         }
@@ -46,20 +46,20 @@ impl Programs {
         Ok(Self(found))
     }
 
-    /// Where a program is.
+    /// Returns the path of a binary.
     pub(crate) fn path(&self, name: &str) -> &Path {
         &self.0[name]
     }
 }
 
-/// The program that is tested: the one that was built with the tests, unless another is named, such as the
-/// static one of the image.
+/// Returns the firebreak binary under test: the one built with the tests, unless
+/// `FIREBREAK_PROGRAM` names another, such as the static binary of the image.
 pub(crate) fn firebreak() -> PathBuf {
     let named = env::var_os("FIREBREAK_PROGRAM");
     named.map_or_else(|| env!("CARGO_BIN_EXE_firebreak").into(), PathBuf::from)
 }
 
-/// The program `helm`, built when it is first asked for.
+/// Returns the path of `helm`, which is built on first use.
 pub(crate) fn helm() -> PathBuf {
     let folder = build(Some("helm")).unwrap_or_else(|problem| panic!("{problem}"));
     folder.join("helm")
@@ -80,8 +80,8 @@ fn build(what: Option<&str>) -> Result<PathBuf, String> {
     let go = Command::new("go").arg("version").output();
     if !go.is_ok_and(|output| output.status.success()) {
         return Err(
-            "there is no Go to build the control plane with; install Go 1.24 or later, or \
-                    name a folder of its programs in KUBEBUILDER_ASSETS"
+            "Go is required to build the control plane; install Go 1.24 or later, or set \
+             KUBEBUILDER_ASSETS to a directory with its binaries"
                 .to_owned(),
         );
     }

@@ -1,4 +1,4 @@
-//! `firebreak serve`, as many of it as are asked for, behind what a Service does.
+//! Replicas of `firebreak serve`, behind a balancer that stands in for the Service.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -11,37 +11,37 @@ use super::process::Process;
 use super::webhook::HOST;
 use super::{Bed, LONGEST, access, firebreak, ports, until, within};
 
-/// What a test wants otherwise than the bed does.
+/// Overrides of the default replica settings.
 #[derive(Default)]
 pub(crate) struct Settings<'a> {
-    /// The authority of their certificates; they make their own where there is none.
+    /// CA that issues the serving certificates. Without one, the replicas generate their own.
     pub(crate) servers: Option<&'a Authority>,
-    /// The authority of those who may ask, PEM.
+    /// CA certificate, in PEM, that authenticates clients.
     pub(crate) client_authority: Option<&'a str>,
-    /// The port of whoever passes connections on to the API server.
+    /// Port of a proxy through which the replicas reach the API server.
     pub(crate) through: Option<u16>,
-    /// For how long a replica goes on after the signal to end; not at all where nothing is said.
+    /// Time that a replica keeps serving after SIGTERM. Defaults to zero.
     pub(crate) drain_delay: Option<&'a str>,
-    /// Further flags.
+    /// Additional flags.
     pub(crate) flags: &'a [&'a str],
-    /// What starts them, in the words of `sh`: the program and its flags are `"$@"`.
+    /// `sh` script that wraps each replica. It gets the binary and its flags as `"$@"`.
     pub(crate) script: Option<&'a str>,
 }
 
-/// One process.
+/// One `firebreak serve` process.
 pub(crate) struct Replica {
     pub(crate) process: Process,
-    /// Where reviews go.
+    /// Address that receives admission requests.
     pub(crate) listen: SocketAddr,
-    /// Where the probes are.
+    /// Address of the probe endpoints.
     pub(crate) ops: SocketAddr,
     name: String,
     folder: PathBuf,
-    /// The program that is started, and its arguments.
+    /// The binary and its arguments.
     command: Vec<String>,
 }
 
-/// All of them.
+/// All replicas and their balancer.
 pub(crate) struct Replicas {
     pub(crate) balancer: Balancer,
     pub(crate) each: Vec<Replica>,
@@ -65,16 +65,16 @@ impl Replica {
         }
     }
 
-    /// What a probe answers, head and all.
+    /// Requests a probe endpoint and returns the raw response, including headers.
     pub(crate) fn probe(&self, path: &str) -> Result<String, String> {
         get(self.ops, path).map_err(|error| error.to_string())
     }
 
-    /// Waits until a probe is answered by 200.
+    /// Waits until a probe endpoint returns 200.
     pub(crate) fn answers(&mut self, path: &str) {
         within(
             LONGEST,
-            &format!("{} answers {path} well", self.name),
+            &format!("{} returns 200 for {path}", self.name),
             || {
                 self.process.must_run();
                 let answer = self.probe(path)?;
@@ -87,32 +87,32 @@ impl Replica {
         );
     }
 
-    /// Asks it to end, waits until it has ended well, and starts it again.
+    /// Sends SIGTERM, waits for a clean exit, and starts the replica again.
     pub(crate) fn replace(&mut self) {
         self.process.signal("TERM");
-        let ended = within(LONGEST, "a guard ends", || {
-            self.process.ended().ok_or("it runs")
+        let ended = within(LONGEST, "the guard exits after SIGTERM", || {
+            self.process.ended().ok_or("still running")
         });
         assert!(ended.success(), "{ended}:\n{}", self.process.log());
         self.start_again();
     }
 
-    /// Starts it again after it has ended.
+    /// Starts the replica again after it has exited, and waits until it is ready.
     pub(crate) fn start_again(&mut self) {
         self.process = process(&self.name, &self.folder, &self.command);
         self.answers("/readyz");
     }
 
-    /// Kills it, and starts it again; nobody waits until it is ready.
+    /// Kills the replica and starts it again, without waiting for it to be ready.
     pub(crate) fn kill(&mut self) {
         self.process.signal("KILL");
-        within(LONGEST, "a guard is dead", || {
-            self.process.ended().ok_or("it runs")
+        within(LONGEST, "the guard exits after SIGKILL", || {
+            self.process.ended().ok_or("still running")
         });
         self.process = process(&self.name, &self.folder, &self.command);
     }
 
-    /// Whether it leads, as far as it says so.
+    /// Whether the replica's metrics report it as the leader.
     fn leads(&self) -> bool {
         let page = self.probe("/metrics").unwrap_or_default();
         page.lines().any(|it| it == "firebreak_leader 1")
@@ -134,22 +134,22 @@ impl Replicas {
         }
     }
 
-    /// Waits until one of them leads. Which that is.
+    /// Waits until a replica is the leader, and returns its index.
     pub(crate) fn leader(&self) -> usize {
-        until("one of the guards leads", || {
-            self.each.iter().position(Replica::leads).ok_or("none does")
+        until("a replica is the leader", || {
+            self.each.iter().position(Replica::leads).ok_or("no leader")
         })
     }
 }
 
 impl Bed {
-    /// Starts replicas under the account `firebreak/firebreak`, and waits until each is ready. Only to
-    /// those that are ready are connections passed.
+    /// Starts replicas as the ServiceAccount `firebreak/firebreak`, and waits until all are ready.
+    /// The balancer forwards only to ready replicas.
     pub(crate) fn serve(&self, count: usize, settings: &Settings<'_>) -> Replicas {
         self.serve_behind(Balancer::new(Vec::new()), count, settings)
     }
 
-    /// The same behind a balancer that is there.
+    /// Like [`Self::serve`], but uses an existing balancer.
     pub(crate) fn serve_behind(
         &self,
         balancer: Balancer,
@@ -169,15 +169,16 @@ impl Bed {
         replicas
     }
 
-    /// Removes what a leader leaves: its certificates, and its Lease.
+    /// Deletes the certificate Secret and the Lease that a leader leaves behind.
     pub(crate) fn forget_leader(&self) {
         let secret = "/api/v1/namespaces/firebreak/secrets/firebreak-tls";
-        // It may not have come to make them.
+        // The leader may not have created the Secret yet.
         drop(self.request(("DELETE", secret), None));
         self.forget_lease();
     }
 
-    /// Removes the Lease, which a leader that is killed does not give back: others would wait until it has run out.
+    /// Deletes the Lease. A killed leader does not release it, so other replicas would wait for it
+    /// to expire.
     pub(crate) fn forget_lease(&self) {
         let lease = "/apis/coordination.k8s.io/v1/namespaces/firebreak/leases/firebreak";
         drop(self.request(("DELETE", lease), None));
@@ -206,7 +207,7 @@ impl Bed {
         flags
     }
 
-    /// Puts a certificate where replicas look for theirs.
+    /// Writes a certificate and its key to the files that the replicas read.
     pub(crate) fn present(&self, issued: &Issued) -> [PathBuf; 2] {
         [
             self.keep("guard.crt", &issued.certificate),
@@ -214,7 +215,7 @@ impl Bed {
         ]
     }
 
-    /// The account that is shipped, with the rights that are shipped.
+    /// Returns a kubeconfig for the shipped ServiceAccount, and applies the shipped RBAC rules.
     fn guard_account(&self, through: Option<u16>) -> Value {
         let mut kubeconfig = self.account("firebreak", "firebreak");
         if let Some(port) = through {
@@ -222,10 +223,10 @@ impl Bed {
                 json!(format!("https://127.0.0.1:{port}"));
         }
         let rights = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
-        let file = rights.to_str().expect("a path");
+        let file = rights.to_str().expect("the path should be UTF-8");
         let apply = ["apply", "--server-side", "--force-conflicts", "-f", file];
         self.kubectl(&apply).succeeds();
-        until("the role is filled", || {
+        until("the ClusterRole has aggregated its rules", || {
             let role = self.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak");
             let filled = role["rules"]
                 .as_array()

@@ -1,20 +1,19 @@
-//! Waiting for what will be true, with a bound and a clear failure.
+//! Polling with a timeout and a clear failure message.
 
 use std::fmt::Display;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// How long anything may take on a machine with other things to do, which stands still now and then.
+/// Default timeout of a wait. It is long because a busy host sometimes stalls.
 pub(crate) const LONGEST: Duration = Duration::from_mins(5);
-/// How often is looked.
 const EVERY: Duration = Duration::from_millis(50);
 
-/// Looks until there is something, and fails with what was last seen when that takes too long.
+/// Polls until `poll` returns `Ok`. Panics with the last error after [`WAIT_TIMEOUT`].
 pub(crate) fn until<T, E: Display>(what: &str, look: impl FnMut() -> Result<T, E>) -> T {
     within(LONGEST, what, look)
 }
 
-/// The same, for as long as `longest`.
+/// Like [`until`], but with an explicit timeout.
 pub(crate) fn within<T, E: Display>(
     longest: Duration,
     what: &str,
@@ -25,40 +24,48 @@ pub(crate) fn within<T, E: Display>(
         match look() {
             Ok(found) => return found,
             Err(seen) if begun.elapsed() > longest => {
-                panic!("{what}: not within {longest:?}; last seen: {seen}")
+                panic!("timed out after {longest:?} waiting for: {what}; last result: {seen}")
             }
             Err(_) => thread::sleep(EVERY),
         }
     }
 }
 
-/// Fails when what should stay so does not for as long as `span`.
+/// Polls for `duration`, and panics as soon as `poll` returns an error.
 pub(crate) fn stays(span: Duration, mut look: impl FnMut() -> Result<(), String>) {
     let begun = Instant::now();
     while begun.elapsed() < span {
-        look().unwrap_or_else(|seen| panic!("after {:?}: {seen}", begun.elapsed()));
+        look().unwrap_or_else(|seen| {
+            panic!(
+                "condition stopped holding after {:?}: {seen}",
+                begun.elapsed()
+            )
+        });
         thread::sleep(EVERY);
     }
 }
 
-/// What is said where somebody did not answer in time. Asked again he may.
-const LATE: [&str; 8] = [
+/// Substrings of timeout errors from Go clients, etcd, firebreak and this harness. A retry may
+/// succeed.
+const LATE: [&str; 9] = [
     "deadline exceeded",
     "Client.Timeout",
     "TLS handshake timeout",
     "i/o timeout",
     "etcdserver: ",
-    "no answer within",
-    "did not answer within",
-    "did not come within",
+    "no response within",
+    "request timed out after",
+    "timed out reserving targets in the ledger",
+    "timed out reading the request body",
 ];
 
-/// Whether a complaint is only that somebody was late. What comes of a webhook that gives no answer is for tests to say.
+/// Whether an error is only a timeout. Failed webhook calls do not count, because tests assert on
+/// them.
 pub(crate) fn is_late(told: &str) -> bool {
     !told.contains("failed calling webhook") && LATE.iter().any(|it| told.contains(it))
 }
 
-/// Asks until somebody answers in time.
+/// Calls `request` until it returns something other than a timeout, for at most [`WAIT_TIMEOUT`].
 pub(crate) fn patiently<T>(mut ask: impl FnMut() -> Result<T, String>) -> Result<T, String> {
     let begun = Instant::now();
     loop {

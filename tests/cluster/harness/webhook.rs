@@ -1,4 +1,5 @@
-//! The guard in the admission chain: its registration, and a webhook of the test's own that answers.
+//! Puts the guard into the admission chain: webhook configurations, and an in-process webhook
+//! server.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -15,41 +16,44 @@ use tokio::sync::watch;
 use super::balancer::{Backend, Balancer};
 use super::{Bed, access};
 
-/// The name under which the API server verifies the webhook.
+/// Host name for which the API server verifies the webhook's certificate.
 pub(crate) const HOST: &str = "firebreak.firebreak.svc";
 
-/// What a guard warns of that knows of no policy.
-pub(crate) const UNPROTECTED: &str = "no BlastRadiusPolicy is in force";
+/// Start of the warning that the guard returns when there is no policy.
+pub(crate) const UNPROTECTED: &str = "no BlastRadiusPolicy is in effect";
 
-/// The longest that an API server waits for a webhook, in seconds.
+/// Largest `timeoutSeconds` that the API server accepts for a webhook.
 const LONGEST: u64 = 30;
 
 /// A guard in this process, behind a balancer.
 pub(crate) struct StandIn {
     pub(crate) balancer: Balancer,
-    /// The authority of its certificate, PEM.
+    /// CA of the serving certificate, in PEM.
     pub(crate) authority: String,
-    /// It ends when this is gone.
+    /// Dropping this stops the server.
     _phase: watch::Sender<Phase>,
 }
 
-/// A registration in force until it is dropped.
+/// Webhook configurations that are deleted on drop.
 pub(crate) struct Registered<'a> {
     bed: &'a Bed,
     configurations: Vec<Value>,
 }
 
 impl Bed {
-    /// A guard in this process that judges by what the test says.
+    /// Serves a guard that the test has configured, in this process.
     pub(crate) fn stand_in(&self, guard: Guard) -> StandIn {
-        let certificate = Throwaway::new(&[HOST]).expect("a certificate");
+        let certificate = Throwaway::new(&[HOST]).expect("the certificate should be generated");
         let live = Some(Arc::clone(&certificate.live));
         let bounds = Bounds {
             handshake: Duration::from_mins(1),
             ..Bounds::default()
         };
-        let webhook = Listener::bind("127.0.0.1:0", live, bounds).expect("a webhook");
-        let address = webhook.address().expect("an address");
+        let webhook =
+            Listener::bind("127.0.0.1:0", live, bounds).expect("the listener should bind");
+        let address = webhook
+            .address()
+            .expect("the listener should have an address");
         let (phase, phases) = watch::channel(Phase::Serving);
         let routes = handlers::router(Arc::new(guard));
         self.runtime
@@ -65,8 +69,9 @@ impl Bed {
         }
     }
 
-    /// Puts webhook configurations into force, as they are but for the port, for how long whoever has to be asked is
-    /// waited for, and for the authority where the guard does not write that itself.
+    /// Applies webhook configurations and waits until they are in effect. Overrides the port, the
+    /// timeout of fail-closed webhooks and, if `ca` is given, the `caBundle`, which the guard
+    /// otherwise writes itself.
     pub(crate) fn register(
         &self,
         configurations: Vec<Value>,
@@ -78,7 +83,8 @@ impl Bed {
         let mut configurations = configurations;
         for configuration in &mut configurations {
             for webhook in configuration["webhooks"].as_array_mut().expect("webhooks") {
-                // Who has to be asked is waited for as long as can be: a busy machine refuses nothing for that.
+                // Give fail-closed webhooks the maximum timeout, so that a busy host causes no
+                // denials.
                 if webhook["failurePolicy"] == "Fail" {
                     webhook["timeoutSeconds"] = json!(LONGEST);
                 }
@@ -100,12 +106,13 @@ impl Bed {
 }
 
 impl Registered<'_> {
-    /// Applies the same once more.
+    /// Applies the configurations again.
     pub(crate) fn again(&self) {
         self.bed.apply_all(self.configurations.iter().cloned());
     }
 
-    /// The API server takes a moment to notice a registration, and says nothing when it has.
+    /// Waits until the API server calls the webhook. It picks up a configuration with a delay, and
+    /// does not report when it has.
     fn in_force(&self) {
         let probe = json!({
             "apiVersion": "chaos-mesh.org/v1alpha1",
@@ -113,7 +120,7 @@ impl Registered<'_> {
             "metadata": {"name": "probe", "namespace": "default"},
             "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["default"]}},
         });
-        super::until("the webhook is asked", || {
+        super::until("the API server calls the webhook", || {
             let create = ["create", "--dry-run=server", "-f", "-"];
             let ended = self.bed.kubectl(&create).input(probe.to_string()).run();
             let told = ended.told();
@@ -127,8 +134,10 @@ impl Drop for Registered<'_> {
     fn drop(&mut self) {
         for configuration in &self.configurations {
             let name = configuration["metadata"]["name"].as_str();
-            let name = name.expect("a name");
-            let kind = configuration["kind"].as_str().expect("a kind");
+            let name = name.expect("the configuration should have a name");
+            let kind = configuration["kind"]
+                .as_str()
+                .expect("the configuration should have a kind");
             let delete = ["delete", "--ignore-not-found", kind, name];
             let ended = self.bed.kubectl(&delete).run();
             if ended.code != Some(0) {
@@ -138,8 +147,8 @@ impl Drop for Registered<'_> {
     }
 }
 
-/// The Service of the guard, which leads to this machine. The API server goes to the port that the
-/// registration names, and still verifies the certificate for the Service's name.
+/// Returns the guard's Service, which points to localhost. The API server connects to the port in
+/// the webhook configuration, and still verifies the certificate against the Service's name.
 fn service() -> Value {
     json!({
         "apiVersion": "v1",
@@ -149,12 +158,12 @@ fn service() -> Value {
     })
 }
 
-/// The registrations that are shipped.
+/// Reads shipped webhook configurations from `manifests/`.
 pub(crate) fn registrations(file: &str) -> Vec<Value> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("manifests")
         .join(file);
-    let text = std::fs::read_to_string(&path).expect("a manifest of ours");
+    let text = std::fs::read_to_string(&path).expect("the manifest should be readable");
     let reading = Reader::default().read_text(file, &text);
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
     let objects = reading.manifests.into_iter();
@@ -163,8 +172,8 @@ pub(crate) fn registrations(file: &str) -> Vec<Value> {
         .collect()
 }
 
-/// The same, where each webhook is waited for as long as can be: for tests that need every verdict, also where the API server
-/// would go on without.
+/// Like [`webhook_configurations`], but with the maximum timeout on every webhook. For tests that
+/// need every verdict, including those of fail-open webhooks.
 pub(crate) fn patient(file: &str) -> Vec<Value> {
     let mut all = registrations(file);
     let webhooks = all

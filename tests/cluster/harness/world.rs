@@ -1,4 +1,4 @@
-//! A recorded cluster, put into the one of the test bed as it was: statuses, owners and all.
+//! Loads a recorded cluster into the test cluster, including statuses and owner references.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{Bed, until};
 
-/// What of the metadata another API server wrote.
+/// Metadata fields that were set by the API server of the recording.
 const RECORDED: [&str; 6] = [
     "creationTimestamp",
     "generation",
@@ -30,7 +30,7 @@ struct Loader {
 }
 
 impl Bed {
-    /// Puts these objects into the cluster, owners before what they own, then their statuses.
+    /// Creates the objects, owners before their dependents, and then writes their statuses.
     pub(crate) fn load(&self, objects: &[Value]) {
         let mut loader = Loader {
             client: self.admin_client(),
@@ -40,7 +40,7 @@ impl Bed {
         let mut objects: Vec<Value> = objects.to_vec();
         let whole = objects.clone();
         objects.sort_by_key(|object| rank(object, &whole));
-        // Controllers would put right what is there in part only.
+        // Controllers would otherwise reconcile the partly loaded state.
         self.control_plane.kill("kube-controller-manager");
         for object in &objects {
             let ready = shaped(object, &whole);
@@ -55,7 +55,8 @@ impl Bed {
         self.control_plane.launch("kube-controller-manager");
     }
 
-    /// Removes the namespaces of these objects, but those that every cluster has, and what is in them.
+    /// Deletes the namespaces of these objects. Built-in namespaces are kept, but the workloads in
+    /// `default` and `kube-system` are deleted.
     pub(crate) fn forget_world(&self, objects: &[Value]) {
         let mut delete = vec!["delete", "--ignore-not-found", "--timeout=5m"];
         let whole = |name: &&str| *name != "default" && !name.starts_with("kube-");
@@ -76,16 +77,16 @@ impl Bed {
         }
     }
 
-    /// Waits until the node of a pod has written its status, which is replaced then.
+    /// Waits until KWOK has written a pod's status, so that the recorded status can replace it.
     fn started(&self, pod: &Value) {
         let name = text(&pod["metadata"]["name"]);
         let path = format!("/api/v1/namespaces/{}/pods/{name}", namespace(pod));
-        // On the network of its node it has none of its own.
+        // A pod on the host network has no IP address of its own.
         let told = match pod["spec"]["hostNetwork"].as_bool() {
             Some(true) => "phase",
             Some(false) | None => "podIP",
         };
-        until(&format!("pod {name} has a {told}"), || {
+        until(&format!("pod {name} has status.{told}"), || {
             let now = self.get(&path);
             if ["", "Pending"].contains(&text(&now["status"][told]).as_str()) {
                 Err(now["status"].to_string())
@@ -121,7 +122,8 @@ impl Loader {
         self.uids.insert(key(&object), uid);
     }
 
-    /// The same owner here; none where it was not recorded, as it would be taken for deleted.
+    /// Returns the owner reference with the UID in this cluster. Returns `None` if the owner was
+    /// not recorded, because the garbage collector would treat it as deleted.
     fn owner(&self, owner: &Value, place: &str) -> Option<Value> {
         let group = group(&text(&owner["apiVersion"]));
         let named = |place: &str| {
@@ -147,7 +149,7 @@ impl Loader {
         } else {
             api.patch(&name, &params, &patch).await
         };
-        done.unwrap_or_else(|error| panic!("status of {name}: {error}"));
+        done.unwrap_or_else(|error| panic!("failed to write the status of {name}: {error}"));
     }
 
     async fn api(&mut self, object: &Value) -> Api<DynamicObject> {
@@ -170,7 +172,7 @@ impl Loader {
     }
 }
 
-/// Places first, then what nobody owns, and so on down.
+/// Returns the creation order: namespaces, nodes, objects without an owner, then their dependents.
 fn rank(object: &Value, all: &[Value]) -> usize {
     match kind(object).as_str() {
         "Namespace" => 0,
@@ -179,7 +181,7 @@ fn rank(object: &Value, all: &[Value]) -> usize {
     }
 }
 
-/// How many owners stand above each other over an object.
+/// Returns the length of an object's owner chain.
 fn depth(object: &Value, all: &[Value], so_far: usize) -> usize {
     match owner(object, all) {
         Some(owner) if so_far < 5 => depth(owner, all, so_far + 1),
@@ -196,14 +198,18 @@ fn owner<'a>(object: &Value, all: &'a [Value]) -> Option<&'a Value> {
     })
 }
 
-/// An object as another API server and its controllers take it, without changing what it says.
+/// Adapts a recorded object so that this API server and its controllers accept it, without changing
+/// its meaning.
 fn shaped(object: &Value, all: &[Value]) -> Value {
     let mut object = object.clone();
     let metadata = object["metadata"].as_object_mut().expect("metadata");
     metadata.retain(|field, _| !RECORDED.contains(&field.as_str()));
-    object.as_object_mut().expect("an object").remove("status");
+    object
+        .as_object_mut()
+        .expect("the manifest should be an object")
+        .remove("status");
     match kind(&object).as_str() {
-        // Its own template is left out of recordings made by hand.
+        // Handwritten recordings omit the template of a ReplicaSet.
         "ReplicaSet" if object["spec"]["template"].is_null() => {
             if let Some(deployment) = owner(&object, all) {
                 let mut template = deployment["spec"]["template"].clone();
@@ -214,17 +220,21 @@ fn shaped(object: &Value, all: &[Value]) -> Value {
                 object["spec"]["template"] = template;
             }
         }
-        // The pods were not made from the template here, and would be made anew; with volumes, of which
-        // there are none.
+        // The pods were not created from this template, so the controller would replace them, and
+        // with volumes that do not exist here.
         "StatefulSet" | "DaemonSet" => {
-            let spec = object["spec"].as_object_mut().expect("a spec");
+            let spec = object["spec"]
+                .as_object_mut()
+                .expect("the workload should have a spec");
             spec.remove("volumeClaimTemplates");
             spec.insert("updateStrategy".to_owned(), json!({"type": "OnDelete"}));
         }
-        // It would make up for the last tick since it was recorded.
+        // The CronJob would otherwise run the last schedule that it missed since the recording.
         "CronJob" => object["spec"]["startingDeadlineSeconds"] = json!(10),
         "Service" if object["spec"]["clusterIP"] != "None" => {
-            let spec = object["spec"].as_object_mut().expect("a spec");
+            let spec = object["spec"]
+                .as_object_mut()
+                .expect("the Service should have a spec");
             spec.retain(|field, _| !field.starts_with("clusterIP"));
         }
         _ => {}
@@ -232,7 +242,7 @@ fn shaped(object: &Value, all: &[Value]) -> Value {
     object
 }
 
-/// A status with what definitions require of conditions and recordings made by hand leave out.
+/// Adds the condition fields that CRDs require and handwritten recordings omit.
 fn whole(status: &Value) -> Value {
     let mut status = status.clone();
     let conditions = status["conditions"].as_array_mut().into_iter().flatten();

@@ -1,6 +1,8 @@
-//! Every experiment of the library, run in the playground: one for each way in which something is carried out whole, the
-//! others up to where they would inject, unless `FIREBREAK_LIBRARY=whole` asks for all. What is run whole is run one after
-//! the other for one kind of database, and beside each other for several.
+//! Runs every experiment of the library in the playground.
+//!
+//! One experiment per injection mechanism runs in full. The others are dry runs, which stop before
+//! injecting, unless `FIREBREAK_LIBRARY=whole` is set. Full runs are sequential for each database
+//! engine, and concurrent across engines.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::thread;
@@ -12,21 +14,23 @@ use super::of_kind;
 use crate::harness::Bed;
 use crate::support::runs::{LONGEST, recovery, text};
 
-/// How many experiments the library has.
+/// Number of experiments in the library.
 const SCENARIOS: usize = 69;
-/// How many of those that are only tried wait for each other: all at once are more than a small machine answers in time.
+/// Number of dry runs that run sequentially in one lane. Running all at once causes timeouts on a
+/// small host.
 const TRIED_IN_A_ROW: usize = 3;
-/// For how long others are tried after one that is wrong: each of them could take as long as it may.
+/// Time after which a lane with a failure skips its remaining experiments, each of which could run
+/// into its timeout.
 const PATIENCE: Duration = Duration::from_mins(2);
-/// How often it is looked at.
 const LOOK: Duration = Duration::from_millis(500);
-/// How long faults last here.
+/// Duration of faults in this test.
 const LASTS: &str = "10s";
-/// The label that says for which kind of database one is, and what it says of those that are for any.
+/// Label that names an experiment's database engine. `ANY` is its value for experiments that apply
+/// to any engine.
 const ENGINE: &str = "firebreak.dev/engine";
 const ANY: &str = "Any";
 
-/// The same experiment, for who has seconds.
+/// Shortens the durations of an experiment to seconds.
 pub(super) fn hurried(mut experiment: Value) -> Value {
     let spec = &mut experiment["spec"];
     spec["preflight"]["stableFor"] = json!("1s");
@@ -49,10 +53,10 @@ pub(super) fn hurried(mut experiment: Value) -> Value {
     experiment
 }
 
-/// An experiment, and whether it is only tried.
+/// An experiment, and whether it is a dry run.
 type Entry<'e> = (&'e Value, bool);
 
-/// Each does what its file says: it is denied, or injected and gotten over.
+/// Asserts that each experiment ends as its file declares: denied, or injected and recovered.
 pub(super) fn does_as_it_says(bed: &Bed, experiments: &[Value]) {
     let all_whole = std::env::var("FIREBREAK_LIBRARY").is_ok_and(|it| it == "whole");
     let mut done = BTreeSet::new();
@@ -72,7 +76,8 @@ pub(super) fn does_as_it_says(bed: &Bed, experiments: &[Value]) {
         let lane = lanes.entry(engine.unwrap_or(ANY)).or_default();
         lane.push((experiment, false));
     }
-    // Those may meet any of the others, and what was over before the guard saw it is held for a while.
+    // These may overlap with any other lane, and a fault that ends before the guard observes it
+    // keeps its reservation for a while.
     wrong.extend(beside_each_other(bed, lanes.remove(ANY)));
     if wrong.is_empty() {
         wrong = beside_each_other(bed, lanes.into_values());
@@ -80,7 +85,7 @@ pub(super) fn does_as_it_says(bed: &Bed, experiments: &[Value]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// What is wrong in lanes that go on at the same time, each from its first to its last, or until something was wrong for long.
+/// Runs lanes concurrently, each in order, and returns their failures.
 fn beside_each_other<'e>(
     bed: &Bed,
     lanes: impl IntoIterator<Item = Vec<Entry<'e>>>,
@@ -90,11 +95,13 @@ fn beside_each_other<'e>(
         let each = lanes.map(|lane| scope.spawn(|| wrong_of(bed, lane)));
         let each: Vec<_> = each.collect();
         let each = each.into_iter();
-        each.flat_map(|it| it.join().expect("a lane")).collect()
+        each.flat_map(|it| it.join().expect("the lane should not panic"))
+            .collect()
     })
 }
 
-/// What is wrong in one of them.
+/// Runs one lane and returns its failures. After a failure, stops once [`FAILED_LANE_TIMEOUT`] has
+/// passed.
 fn wrong_of(bed: &Bed, lane: Vec<Entry<'_>>) -> Vec<String> {
     let (begun, mut all) = (Instant::now(), Vec::new());
     for entry in lane {
@@ -106,7 +113,7 @@ fn wrong_of(bed: &Bed, lane: Vec<Entry<'_>>) -> Vec<String> {
     all
 }
 
-/// What carries it out: a kind of a chaos tool, or one of the ways of firebreak itself.
+/// Returns the injection mechanism: the kind of a chaos object, or a native fault.
 fn does(experiment: &Value) -> String {
     let native = experiment["spec"]["native"]
         .as_object()
@@ -116,13 +123,14 @@ fn does(experiment: &Value) -> String {
     text(experiment, "/spec/template/kind").to_owned() + &native.concat()
 }
 
-/// What the guard says to an experiment of the library, by its file; nothing of others.
+/// Returns the verdict that a library experiment declares, or an empty string for other
+/// experiments.
 fn expected(experiment: &Value) -> &str {
     let expects = &experiment["metadata"]["annotations"]["firebreak.dev/expects"];
     expects.as_str().unwrap_or_default()
 }
 
-/// What became of an experiment, where its file says something else.
+/// Runs an experiment, and describes the outcome if it is not the declared one.
 fn wrong(bed: &Bed, (experiment, only_tried): Entry<'_>) -> Option<String> {
     let name = text(experiment, "/metadata/name");
     let expects = expected(experiment);
@@ -135,13 +143,13 @@ fn wrong(bed: &Bed, (experiment, only_tried): Entry<'_>) -> Option<String> {
     (!became.starts_with(right)).then(|| format!("{name}, expected {expects}: {became}"))
 }
 
-/// How a run of an experiment ended.
+/// Creates a run of an experiment and returns its outcome.
 fn run(bed: &Bed, experiment: &Value, only_tried: bool) -> String {
     let metadata = &experiment["metadata"];
     let (place, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
     let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
         "metadata": {"name": name, "namespace": place},
-        "spec": {"experiment": name, "approvedBy": "whoever tests", "dryRun": only_tried}});
+        "spec": {"experiment": name, "approvedBy": "test user", "dryRun": only_tried}});
     if let Err(why) = bed.create(&run, "experimentruns") {
         return why;
     }
@@ -153,14 +161,14 @@ fn run(bed: &Bed, experiment: &Value, only_tried: bool) -> String {
         ["outcome", "reason", "message"].map(|it| text(&run["status"], &format!("/{it}")));
     let outcome = match reason {
         "DryRun" if only_tried => "Passed",
-        // It is skipped, whoever forbids it.
+        // The run is skipped in both cases.
         "Denied" | "WouldBreachMinimum" => "Denied",
         _ => outcome,
     };
     format!("{outcome} ({reason}): {message}")
 }
 
-/// What became of a Job that is created as its file has it, which is suspended, and then let go on.
+/// Creates a Job, which its file declares as suspended, resumes it, and returns its outcome.
 fn job(bed: &Bed, job: &Value) -> String {
     if let Err(why) = bed.create(job, "jobs") {
         return format!("Denied: {why}");
@@ -182,7 +190,7 @@ fn job(bed: &Bed, job: &Value) -> String {
     }
 }
 
-/// What stands at a path once it is over, or has taken too long.
+/// Polls the object at `path` until `is_done` or a timeout, and returns its last state.
 fn looked_at(bed: &Bed, path: &str, is_over: impl Fn(&Value) -> bool) -> Value {
     let begun = Instant::now();
     loop {

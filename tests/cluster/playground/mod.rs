@@ -1,5 +1,6 @@
-//! A cluster to try things in: the example cluster on a real control plane, guarded as an installation
-//! guards it, with experiments that can be run and stand-ins for the tools that carry them out, until Ctrl-C.
+//! A cluster for manual testing, which runs until Ctrl-C. It has the example cluster on a real
+//! control plane, the guard as it is normally installed, runnable experiments, and fake chaos
+//! controllers.
 
 mod library;
 mod played;
@@ -22,17 +23,18 @@ use crate::support::runbook;
 use crate::support::runs::{looked_at, text};
 use crate::support::tools::Tools;
 
-/// Where the experiments are, and their policies: the library, and one of the playground's own.
+/// Directories with the experiments and their policies: the library, and the playground's own
+/// experiment.
 const EXPERIMENTS: [&str; 2] = ["manifests/experiments", "examples/playground"];
-/// Where the cluster is for which the library is written: the example cluster with a node for each member, and with
-/// all else that an experiment is aimed at.
+/// Directories with the cluster that the library is written for: the example cluster with one node
+/// per member, and all other targets of the experiments.
 const WORLD: [&str; 2] = [
     "tests/data/experiments/world",
     "tests/data/experiments/beside",
 ];
-/// The namespace of that one.
+/// Namespace of the playground's own experiment.
 const OWN: &str = "experiments";
-/// What lets firebreak inject, and see the database for the probe of one of them.
+/// RBAC objects that let firebreak inject faults, and read the database for one experiment's probe.
 const GRANTS: [&[&str]; 3] = [
     &[
         "clusterrolebinding",
@@ -56,17 +58,17 @@ const GRANTS: [&[&str]; 3] = [
     ],
 ];
 const ACCOUNT: &str = "--serviceaccount=firebreak:firebreak";
-/// Where the chaos objects of the examples lie.
+/// Namespace of the example chaos objects.
 const CHAOS: &str = "chaos-testing";
-/// Those that people are told to apply, and whether the guard lets them.
+/// Examples that the user is invited to apply, and whether the guard allows each.
 const EXAMPLES: [(&str, bool); 2] = [
     ("examples/allowed/api-pod-kill.yaml", true),
     ("examples/k3s-mysql/kill-any-mysql.yaml", false),
 ];
-/// For how long exemptions are in force, before and after now.
+/// Exemptions are valid for this long before and after the current time.
 const AROUND: SignedDuration = SignedDuration::from_hours(24);
 
-/// The example cluster, guarded, with experiments.
+/// The example cluster with the guard and experiments.
 struct Playground<'a> {
     bed: &'a Bed,
     guards: Replicas,
@@ -100,7 +102,7 @@ impl<'a> Playground<'a> {
         }
     }
 
-    /// A call of the program by an administrator.
+    /// Builds a firebreak command that runs as admin.
     fn call(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(firebreak());
         command
@@ -113,7 +115,7 @@ impl<'a> Playground<'a> {
     }
 }
 
-/// Starts it, says how to use it, and waits.
+/// Starts the playground, prints usage instructions, and waits for Ctrl-C.
 pub(crate) fn run(bed: &Bed) {
     let playground = Playground::start(bed, &of_kind("SanctionedExperiment"));
     introduce(bed);
@@ -121,35 +123,37 @@ pub(crate) fn run(bed: &Bed) {
     drop(playground);
 }
 
-/// The same with a Prometheus that reads both replicas, and with a run for it to see.
+/// Like [`run`], but also starts a Prometheus that scrapes both replicas, and one experiment run.
 pub(crate) fn dashboard(bed: &Bed) {
     let playground = Playground::start(bed, &of_kind("SanctionedExperiment"));
     let port = std::env::var("PROMETHEUS_PORT").unwrap_or_else(|_| "9090".to_owned());
     let _prometheus = prometheus(&playground, &port);
     let mut run = playground.call(&["run", "experiments/pxc-pod-delete"]);
-    let begun = run.output().expect("the program");
+    let begun = run.output().expect("firebreak should start");
     assert!(begun.status.success(), "{}", told(&begun));
     introduce(bed);
     println!(
-        "\nPrometheus reads both replicas, with the alerts that are shipped:\n\n  \
+        "\nPrometheus scrapes both replicas and evaluates the shipped alerts:\n\n  \
          http://127.0.0.1:{port} (Alerts)\n  \
          http://127.0.0.1:{port}/graph?g0.tab=0&g0.range_input=5m&g0.expr=max%20by(run,phase)(firebreak_run_phase%3D%3D1)\n\n\
-         The dashboard needs Grafana: add http://127.0.0.1:{port} to yours as a data source of the type Prometheus,\n\
+         The dashboard needs Grafana: add http://127.0.0.1:{port} to your Grafana as a Prometheus data source,\n\
          and import manifests/monitoring/dashboard.json (Dashboards, New, Import)."
     );
     bed.wait(Bed::interrupted());
     drop(playground);
 }
 
-/// Prometheus as people start it, once it has read something.
+/// Starts Prometheus with the script that users run, and waits until it has scraped both replicas.
 fn prometheus(playground: &Playground<'_>, port: &str) -> Process {
     let script =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/manifests/monitoring/prometheus");
     let replicas = playground.guards.each.iter();
     let ports = replicas.map(|it| it.ops.port().to_string());
     let mut process = Process::start("prometheus", playground.bed.folder(), &script, ports);
-    let address: SocketAddr = format!("127.0.0.1:{port}").parse().expect("a port");
-    until("Prometheus has read both replicas", || {
+    let address: SocketAddr = format!("127.0.0.1:{port}")
+        .parse()
+        .expect("PROMETHEUS_PORT should be a port number");
+    until("Prometheus has scraped both replicas", || {
         process.must_run();
         let query = "/api/v1/query?query=count(firebreak_build_info)";
         let answer = get(address, query).map_err(|error| error.to_string())?;
@@ -162,13 +166,13 @@ fn prometheus(playground: &Playground<'_>, port: &str) -> Process {
     process
 }
 
-/// Says how to use it.
+/// Prints usage instructions.
 fn introduce(bed: &Bed) {
     let kubectl = bed.control_plane().program("kubectl").display();
     let firebreak = firebreak();
     let firebreak = firebreak.display();
     println!(
-        "\nthe example cluster is up until Ctrl-C, with two replicas of firebreak. Try:\n\n  \
+        "\nThe example cluster runs until Ctrl-C, with two replicas of firebreak. Try:\n\n  \
          export KUBECONFIG={}\n  \
          {firebreak} run experiments/pxc-pod-delete --wait\n  \
          {firebreak} status -w\n  \
@@ -181,7 +185,7 @@ fn introduce(bed: &Bed) {
     }
 }
 
-/// The examples are let and denied as people are told.
+/// Asserts that the examples are allowed and denied as documented.
 fn examples_are_judged(bed: &Bed) {
     for (example, allowed) in EXAMPLES {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(example);
@@ -193,21 +197,21 @@ fn examples_are_judged(bed: &Bed) {
     }
 }
 
-/// The objects of the example cluster.
+/// Returns the objects of the example cluster.
 pub(crate) fn example_world() -> Vec<Value> {
     let manifests = examples::world()
-        .expect("the examples are whole")
+        .expect("the examples should parse")
         .into_iter();
     manifests
         .map(|manifest| manifest.object.value().clone())
         .collect()
 }
 
-/// The same as the library of experiments wants it: everybody has agreed to chaos, and databases are known for what
-/// they are though operators and volumes are only recorded.
+/// Prepares a cluster for the experiment library: every namespace opts in to chaos, and databases
+/// are recognized although their operators and volumes exist only in the recording.
 fn operated(mut world: Vec<Value>) -> Vec<Value> {
     for object in &mut world {
-        // Each object is in its first generation here, and its operator has seen that.
+        // Every object has generation 1 here, so its operator must have observed generation 1.
         if let Some(observed) = object.pointer_mut("/status/observedGeneration") {
             *observed = json!(1);
         }
@@ -224,7 +228,7 @@ fn operated(mut world: Vec<Value>) -> Vec<Value> {
     world
 }
 
-/// What stands in these folders.
+/// Reads the objects in these directories.
 fn objects(folders: &[&str]) -> Vec<Value> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let whole = |folder: &&str| root.join(folder).display().to_string();
@@ -235,13 +239,13 @@ fn objects(folders: &[&str]) -> Vec<Value> {
     objects.map(|it| it.object.value().clone()).collect()
 }
 
-/// Objects of a kind, from where the experiments are.
+/// Returns the objects of one kind from the experiment directories.
 fn of_kind(kind: &str) -> Vec<Value> {
     let all = objects(&EXPERIMENTS).into_iter();
     all.filter(|it| it["kind"] == kind).collect()
 }
 
-/// The ChaosExperiments that an engine runs, as people install them before.
+/// Returns the ChaosExperiments that a ChaosEngine runs, which users install beforehand.
 fn definitions(experiment: &Value) -> Vec<Value> {
     let faults = experiment.pointer("/spec/template/spec/experiments");
     let faults = faults.and_then(Value::as_array).into_iter().flatten();
@@ -256,7 +260,7 @@ fn definitions(experiment: &Value) -> Vec<Value> {
     faults.map(definition).collect()
 }
 
-/// An experiment without its probes: pods are played, and nothing in them answers.
+/// Removes the probes of an experiment, because simulated pods run nothing that could respond.
 fn without_probes(mut experiment: Value) -> Value {
     for part in ["preflight", "safety", "recovery"] {
         if let Some(Value::Object(part)) = experiment["spec"].get_mut(part) {
@@ -267,14 +271,16 @@ fn without_probes(mut experiment: Value) -> Value {
     experiment
 }
 
-/// A policy without its blackouts, so that things can be tried while databases would back themselves up.
+/// Removes the blackouts of a policy, so that experiments can also run during backup windows.
 fn at_any_hour(mut policy: Value) -> Value {
-    let spec = policy["spec"].as_object_mut().expect("a spec");
+    let spec = policy["spec"]
+        .as_object_mut()
+        .expect("the policy should have a spec");
     spec.remove("windows");
     policy
 }
 
-/// An exemption that is in force today.
+/// Makes an exemption valid today.
 fn in_force(mut exemption: Value) -> Value {
     let now = Timestamp::now();
     exemption["spec"]["from"] = json!(now - AROUND);
@@ -307,7 +313,10 @@ fn tried(bed: &Bed) {
         "--wait",
         "--timeout=8m",
     ];
-    let ended = playground.call(&run).output().expect("the program");
+    let ended = playground
+        .call(&run)
+        .output()
+        .expect("firebreak should start");
     assert_eq!(ended.status.code(), Some(0), "{}", told(&ended));
     assert!(
         told(&ended).contains("Passed (Recovered): recovered in "),
@@ -315,15 +324,17 @@ fn tried(bed: &Bed) {
         told(&ended)
     );
     let made = told(&ended);
-    let run = made.lines().find_map(|it| it.strip_suffix(" is made"));
-    let (place, run) = run.and_then(|it| it.split_once('/')).expect("its name");
+    let run = made.lines().find_map(|it| it.strip_suffix(" created"));
+    let (place, run) = run
+        .and_then(|it| it.split_once('/'))
+        .expect("the output should name the created run");
     runbook::is_followed(bed, (place, "pxc-pod-delete", run));
 }
 
-/// Lets experiments run beside each other, which the policy of the library does not.
+/// Lets experiments run concurrently, which the library's policy forbids.
 fn at_once(bed: &Bed) {
     let path = "/apis/firebreak.dev/v1alpha1/blastradiuspolicies/experiments";
     let limits = json!({"spec": {"limits": {"maxConcurrent": null}}});
     let patched = bed.request(("PATCH", path), Some(&limits));
-    patched.expect("the policy of the library");
+    patched.expect("the library's policy should be patched");
 }

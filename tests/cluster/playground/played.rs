@@ -1,5 +1,5 @@
-//! What a recorded cluster lacks to go on by itself: nodes on which pods belong, an operator that makes its pods anew
-//! and backs its databases up, and Jobs that take their time.
+//! Simulates what a recorded cluster needs to keep running: pods bound to their nodes, operators
+//! that recreate pods and take backups, and long-running Jobs.
 
 use std::time::Duration;
 
@@ -10,13 +10,12 @@ use crate::harness::nodes::{TAKES_ITS_TIME, slow_pods};
 use crate::harness::{Bed, Beside, ask};
 use crate::support::runs::text;
 
-/// How often whoever is played looks.
 const LOOK: Duration = Duration::from_millis(500);
 
-/// What an operator says of a backup that it has made at this time.
+/// Returns the status that an operator writes for a backup that completed at the given time.
 type Made = fn(&str) -> Value;
 
-/// The kinds of backups that operators are asked for, and what they say of one that is made.
+/// Collection path of each backup kind, and the status of a completed backup.
 const BACKUPS: [(&str, Made); 2] = [
     (
         "/apis/pxc.percona.com/v1/perconaxtradbclusterbackups",
@@ -28,8 +27,8 @@ const BACKUPS: [(&str, Made); 2] = [
     ),
 ];
 
-/// A recorded cluster whose pods come back to where they were: their volumes are there. The one pod of a Job is left to
-/// it to make.
+/// Adapts a recorded cluster so that pods return to the nodes that hold their volumes. Drops the
+/// pod of a Job, so that the Job creates its own.
 pub(super) fn settled(world: Vec<Value>) -> Vec<Value> {
     let pods: Vec<Value> = world
         .iter()
@@ -54,7 +53,7 @@ pub(super) fn settled(world: Vec<Value>) -> Vec<Value> {
     settled.collect()
 }
 
-/// That each pod of a workload is on a node of its own, of those on which they were recorded.
+/// Returns an affinity that puts each pod of a workload on a different one of its recorded nodes.
 fn affinity(workload: &Value, pods: &[Value]) -> Value {
     let selector = &workload["spec"]["selector"];
     let labels = selector["matchLabels"].as_object().expect("labels");
@@ -75,7 +74,7 @@ fn affinity(workload: &Value, pods: &[Value]) -> Value {
     })
 }
 
-/// Has the operators of the databases of a cluster at work, until what is given back is dropped.
+/// Simulates the database operators until the returned handle is dropped.
 pub(super) fn operators(bed: &Bed) -> Beside {
     let pods = bed.list("/api/v1/pods").into_iter();
     let alone = |pod: &Value| text(pod, "/metadata/ownerReferences/0/kind") == "Cluster";
@@ -83,7 +82,7 @@ pub(super) fn operators(bed: &Bed) -> Beside {
     let client = bed.admin_client();
     bed.beside(async move {
         loop {
-            // What fails is tried again.
+            // Failed requests are retried on the next pass.
             for pod in &instances {
                 drop(kept(&client, pod).await);
             }
@@ -96,9 +95,11 @@ pub(super) fn operators(bed: &Bed) -> Beside {
     })
 }
 
-/// A pod as it was made.
+/// Returns the manifest from which a pod can be recreated.
 fn anew(mut pod: Value) -> Value {
-    pod.as_object_mut().expect("a pod").remove("status");
+    pod.as_object_mut()
+        .expect("the pod should be an object")
+        .remove("status");
     let metadata = pod["metadata"].as_object_mut().expect("metadata");
     let kept = ["name", "namespace", "labels", "ownerReferences"];
     metadata.retain(|field, _| kept.contains(&field.as_str()));
@@ -107,7 +108,7 @@ fn anew(mut pod: Value) -> Value {
     pod
 }
 
-/// Makes a pod that is not there.
+/// Creates a pod if it does not exist.
 async fn kept(client: &Client, pod: &Value) -> Result<(), String> {
     let path = format!(
         "/api/v1/namespaces/{}/pods",
@@ -120,12 +121,14 @@ async fn kept(client: &Client, pod: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// Makes the backups that are asked for.
+/// Marks all new backups as completed.
 async fn backed_up(client: &Client, path: &str, made: Made) -> Result<(), String> {
     let all = ask(client, ("GET", path), None).await?;
     let all = all["items"].as_array().into_iter().flatten();
     for backup in all.filter(|it| it["status"].is_null()) {
-        let (kinds, plural) = path.rsplit_once('/').expect("a plural");
+        let (kinds, plural) = path
+            .rsplit_once('/')
+            .expect("the path should end in a resource name");
         let (place, name) = of(backup);
         let own = format!("{kinds}/namespaces/{place}/{plural}/{name}/status");
         let status =

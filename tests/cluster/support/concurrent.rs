@@ -1,5 +1,5 @@
-//! Tests that go on at the same time: most of what a run takes is waiting. They share guards, and each has pods of
-//! its own.
+//! Tests that run concurrently, because an experiment run mostly waits. They share the guard
+//! replicas, and each has its own pods.
 
 use std::collections::BTreeMap;
 use std::panic::resume_unwind;
@@ -10,13 +10,13 @@ use crate::harness::{Bed, lock};
 use crate::support::guarded::PLACE;
 use crate::support::runs::Runs;
 
-/// One of them: its name, and how it is done.
+/// Name and function of a concurrent test.
 pub(crate) type Shared = (&'static str, fn(&Runs<'_>));
 
-/// How many guards they share.
+/// Number of guard replicas that the tests share.
 const GUARDS: usize = 2;
 
-/// Those that are wanted.
+/// The selected concurrent tests and their threads.
 pub(crate) struct Together {
     wanted: Vec<Shared>,
     begun: Mutex<Option<BTreeMap<&'static str, JoinHandle<()>>>>,
@@ -34,12 +34,14 @@ impl Together {
         self.wanted.is_empty()
     }
 
-    /// Waits until one of them is over, and fails as it did. The first that is waited for has all of them begin;
-    /// what they share ends with the last.
+    /// Waits for one test and propagates its panic. The first call starts all tests. Their shared
+    /// fixture is dropped when the last one ends.
     pub(crate) fn wait(&self, name: &str, bed: &'static Bed) {
         let mut begun = lock(&self.begun);
         let begun = begun.get_or_insert_with(|| self.begin(bed));
-        let test = begun.remove(name).expect("it was begun");
+        let test = begun
+            .remove(name)
+            .expect("the test should have been started");
         if let Err(failure) = test.join() {
             resume_unwind(failure);
         }
@@ -50,7 +52,12 @@ impl Together {
         let begin = |(name, test): &Shared| {
             let (runs, test) = (Arc::clone(&runs), *test);
             let thread = thread::Builder::new().name((*name).to_owned());
-            (*name, thread.spawn(move || test(&runs)).expect("a thread"))
+            (
+                *name,
+                thread
+                    .spawn(move || test(&runs))
+                    .expect("the test thread should spawn"),
+            )
         };
         self.wanted.iter().map(begin).collect()
     }

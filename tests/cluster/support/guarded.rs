@@ -1,5 +1,5 @@
-//! A cluster with something to guard in it, and the program that guards it: in the admission chain, with
-//! the rights that are shipped.
+//! Fixture with a protected StatefulSet and guard replicas, which are in the admission chain and
+//! have the shipped RBAC permissions.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use crate::harness::replicas::{Replicas, Settings};
 use crate::harness::webhook::{Registered, registrations};
 use crate::harness::{Bed, Ended, until, within};
 
-/// The namespace of what is guarded.
+/// Namespace of the protected workload.
 pub(crate) const PLACE: &str = "guarded";
 
-/// Pods of the StatefulSet. Of these two have to stay healthy.
+/// Number of pods in the StatefulSet. The policy requires two to stay healthy.
 pub(crate) const PODS: usize = 3;
 
 const POLICY: &str = "
@@ -27,10 +27,10 @@ spec:
   limits: {minHealthy: 2}
 ";
 
-/// How long it may take until verdicts are those of the cluster.
+/// Time limit for verdicts to reflect the state of the cluster.
 pub(crate) const LONG: Duration = Duration::from_mins(5);
 
-/// A pod-failure of so many pods.
+/// Returns a `pod-failure` PodChaos for `pods` pods.
 pub(crate) fn chaos(name: &str, pods: usize) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": name, "namespace": PLACE},
@@ -38,7 +38,7 @@ pub(crate) fn chaos(name: &str, pods: usize) -> Value {
             "selector": {"namespaces": [PLACE], "labelSelectors": {"app": "ledger"}}}})
 }
 
-/// The review of a dry run in which somebody creates an object.
+/// Returns the AdmissionReview for a dry-run create of an object.
 pub(crate) fn review(object: &Value) -> Value {
     let metadata = &object["metadata"];
     json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
@@ -48,7 +48,7 @@ pub(crate) fn review(object: &Value) -> Value {
         "userInfo": {"username": "engineer", "groups": ["system:authenticated"]}, "object": object}})
 }
 
-/// What is admitted and what is denied, in turn. In another namespace everything may go.
+/// Returns a mix of allowed and denied requests. Pods in other namespaces are unprotected.
 pub(crate) fn questions() -> Vec<Question> {
     let mut elsewhere = chaos("elsewhere", PODS);
     elsewhere["spec"]["selector"]["namespaces"] = json!(["default"]);
@@ -66,7 +66,7 @@ pub(crate) fn questions() -> Vec<Question> {
     rows.map(question).into()
 }
 
-/// A cluster with something to guard in it, and guards.
+/// A cluster with a protected StatefulSet and guard replicas.
 pub(crate) struct Guarded<'a> {
     pub(crate) bed: &'a Bed,
     pub(crate) guards: Replicas,
@@ -74,7 +74,7 @@ pub(crate) struct Guarded<'a> {
 }
 
 impl<'a> Guarded<'a> {
-    /// So many guards.
+    /// Sets up the fixture with `count` replicas.
     pub(crate) fn start(bed: &'a Bed, count: usize, settings: &Settings<'_>) -> Self {
         bed.define_kinds();
         bed.nodes();
@@ -91,7 +91,7 @@ impl<'a> Guarded<'a> {
         }
     }
 
-    /// What becomes of an object that somebody would create.
+    /// Creates an object as a server-side dry run.
     pub(crate) fn tried(&self, object: &Value) -> Ended {
         let create = ["create", "--dry-run=server", "-f", "-"];
         self.bed.kubectl(&create).input(object.to_string()).run()
@@ -106,9 +106,9 @@ impl<'a> Guarded<'a> {
         }
     }
 
-    /// Waits until the guard sees what is there: one pod may go, two may not.
+    /// Waits until the guard's cache is in sync: chaos on one pod is allowed, and on two is denied.
     pub(crate) fn judges(&self) {
-        within(LONG, "verdicts are those of the cluster", || {
+        within(LONG, "verdicts reflect the cluster state", || {
             let (one, two) = (self.tried(&chaos("dry", 1)), self.tried(&chaos("dry", 2)));
             let denied = two.code != Some(0) && two.err.contains("MinHealthyBreached");
             if one.code == Some(0) && denied {
@@ -119,13 +119,13 @@ impl<'a> Guarded<'a> {
         });
     }
 
-    /// What is reserved.
+    /// Returns the BlastLedgers, which hold the reservations.
     pub(crate) fn ledgers(&self) -> Value {
         let path = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
         self.bed.get(path)["items"].clone()
     }
 
-    /// Waits until the leader has seen what the first reservation is for.
+    /// Waits until the leader has observed the object of the first reservation.
     pub(crate) fn is_seen(&self) {
         until("the reservation is confirmed", || {
             let ledgers = self.ledgers();
@@ -138,7 +138,7 @@ impl<'a> Guarded<'a> {
         });
     }
 
-    /// Ends what was created, and waits until nothing is reserved.
+    /// Deletes all PodChaos objects and waits until nothing is reserved.
     pub(crate) fn forget(&self) {
         let delete = ["delete", "podchaos", "--all", "--namespace", PLACE];
         self.bed.kubectl(&delete).succeeds();
@@ -159,7 +159,7 @@ impl Drop for Guarded<'_> {
         let ours = "/apis/firebreak.dev/v1alpha1";
         let policy = format!("{ours}/blastradiuspolicies/guarded");
         drop(self.bed.request(("DELETE", &policy), None));
-        // Whoever holds it lets it go first.
+        // This waits for the controller to remove its finalizer.
         let chaos = ["delete", "podchaos", "--all", "--namespace", PLACE];
         drop(self.bed.kubectl(&chaos).run());
         let ledgers = format!("{ours}/namespaces/firebreak/blastledgers");

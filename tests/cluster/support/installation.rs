@@ -1,4 +1,5 @@
-//! An installation: its files, what it leaves in a cluster, and its removal.
+//! Helpers for installing firebreak, listing what an installation leaves in the cluster, and
+//! removing it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -12,7 +13,7 @@ use crate::harness::{Bed, helm, until};
 
 pub(crate) const INSTALL: &str = "manifests/install.yaml";
 
-/// What `helm` writes, which succeeds.
+/// Runs `helm`, asserts that it succeeds, and returns its stdout.
 pub(crate) fn run(bed: &Bed, arguments: &[&str]) -> String {
     let home = bed.folder().join("helm");
     let mut command = Command::new(helm());
@@ -21,7 +22,7 @@ pub(crate) fn run(bed: &Bed, arguments: &[&str]) -> String {
         .arg(bed.kubeconfig())
         .args(arguments)
         .env("HOME", home);
-    let ended = command.output().expect("helm starts");
+    let ended = command.output().expect("helm should start");
     let err = String::from_utf8_lossy(&ended.stderr);
     assert!(
         ended.status.success(),
@@ -31,7 +32,7 @@ pub(crate) fn run(bed: &Bed, arguments: &[&str]) -> String {
     String::from_utf8_lossy(&ended.stdout).into_owned()
 }
 
-/// The names of all that an installation could leave.
+/// Returns the names of all objects of the kinds that an installation could leave behind.
 pub(crate) fn everything(bed: &Bed) -> BTreeSet<String> {
     let kinds = "namespaces,clusterroles,clusterrolebindings,customresourcedefinitions,\
                  mutatingwebhookconfigurations,validatingwebhookconfigurations,deployments,replicasets,pods,services,serviceaccounts,\
@@ -49,13 +50,13 @@ pub(crate) fn everything(bed: &Bed) -> BTreeSet<String> {
         .collect()
 }
 
-/// Those of them that are ours.
+/// Returns those of [`all_objects`] that belong to firebreak.
 pub(crate) fn ours(bed: &Bed) -> BTreeSet<String> {
     let all = everything(bed).into_iter();
     all.filter(|name| name.contains("firebreak")).collect()
 }
 
-/// The objects of YAML documents, by kind and name; a configuration in one is read as well.
+/// Parses YAML documents into objects by kind and name. An embedded `config.yaml` is parsed too.
 pub(crate) fn objects(text: &str) -> BTreeMap<(String, String), Value> {
     let reading = Reader::default().read_text("documents", text);
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
@@ -78,7 +79,7 @@ pub(crate) fn objects(text: &str) -> BTreeMap<(String, String), Value> {
     objects.collect()
 }
 
-/// Numbers without a fraction as whole numbers: 1.0 and 1 are one to the API server.
+/// Converts all numbers to floats, because the API server does not distinguish 1.0 from 1.
 fn whole(value: &mut Value) {
     match value {
         Value::Number(number) => {
@@ -92,8 +93,8 @@ fn whole(value: &mut Value) {
     }
 }
 
-/// Removes what is left of an installation. The API server clears a definition of all its objects before
-/// it goes, and tries again later and later while the kind is still being served.
+/// Removes what is left of an installation. The API server deletes all objects of a CRD before the
+/// CRD itself, and retries with backoff while the kind is not served yet.
 pub(crate) fn remove(bed: &Bed) {
     settled(bed);
     let file = path(INSTALL);
@@ -101,22 +102,24 @@ pub(crate) fn remove(bed: &Bed) {
     bed.kubectl(&delete).succeeds();
 }
 
-/// Waits until our kinds can be listed, or are not there. A definition that goes while there is no storage
-/// for its objects yet is cleared minutes later.
+/// Waits until each firebreak kind that has a CRD can be listed. A CRD that is deleted before its
+/// storage is ready takes minutes to be finalized.
 pub(crate) fn settled(bed: &Bed) {
-    until("our kinds can be listed", || {
+    until("firebreak's kinds can be listed", || {
         let definitions = bed.list("/apis/apiextensions.k8s.io/v1/customresourcedefinitions");
         let specs = definitions.iter().map(|it| &it["spec"]);
         let mut ours = specs.filter(|it| it["group"] == GROUP);
         ours.try_for_each(|kind| {
-            let plural = kind["names"]["plural"].as_str().expect("a name");
+            let plural = kind["names"]["plural"]
+                .as_str()
+                .expect("the CRD should have a plural");
             let path = format!("/apis/{GROUP}/{VERSION}/{plural}");
             bed.request(("GET", &path), None).map(drop)
         })
     });
 }
 
-/// The path of a file of the project.
+/// Returns the absolute path of a file in the repository.
 pub(crate) fn path(name: &str) -> String {
     let path: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     path.to_string_lossy().into_owned()

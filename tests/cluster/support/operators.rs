@@ -1,5 +1,5 @@
-//! Databases as their operators leave them, and stand-ins for those operators: they keep the pods up that are
-//! theirs, and tell in their own words how the database is.
+//! Fake database operators. Each keeps the pods of its database running, and reports status in the
+//! format of the real operator.
 
 use std::time::Duration;
 
@@ -15,31 +15,30 @@ use crate::harness::{Bed, Beside, ask};
 use crate::support::guarded::PLACE;
 use crate::support::runs::Runs;
 
-/// How many members each of them has.
+/// Number of members of each database.
 const SIZE: usize = 3;
 
-/// How often an operator looks.
 const LOOK: Duration = Duration::from_millis(250);
 
-/// How long a member takes, once its pod is ready, until it has joined the others.
+/// Time that a member takes to join the others after its pod is ready.
 const JOINS: SignedDuration = SignedDuration::from_secs(8);
 
-/// The databases of one operator.
+/// Description of one operator's databases.
 pub(crate) struct Operator {
     pub(crate) kind: &'static str,
-    /// Its kind, as paths have it.
+    /// Resource name of the kind.
     plural: &'static str,
-    /// What its pods are named after, beside the database.
+    /// Suffix between the database name and the ordinal in pod names.
     suffix: &'static str,
-    /// The labels of its pods, `{}` for the name of the database.
+    /// Pod labels. `{}` stands for the database name.
     labels: &'static [(&'static str, &'static str)],
-    /// The number of the first pod.
+    /// Ordinal of the first pod.
     first: usize,
-    /// Whether there is no StatefulSet, so that the operator makes each pod itself.
+    /// Whether the operator creates each pod itself instead of using a StatefulSet.
     alone: bool,
-    /// The label that tells the role of a pod, with the words for the primary and the others.
+    /// Key of the role label, and its values for the primary and for the other members.
     role: Option<(&'static str, &'static str, &'static str)>,
-    /// What it tells when so many members have joined.
+    /// Returns the status for a given number of joined members.
     status: fn(&Value, usize) -> Value,
 }
 
@@ -124,8 +123,8 @@ pub(crate) const OPERATORS: [Operator; 3] = [
     },
 ];
 
-/// A database of Percona XtraDB that is told where its backups go, kept up until what is given back is dropped. Nobody makes
-/// them.
+/// Creates a Percona XtraDB Cluster with backup storage, and keeps it running until the returned
+/// handle is dropped. No backups are taken.
 pub(crate) fn with_storage(runs: &Runs<'_>, name: &str) -> Beside {
     let [xtradb, ..] = &OPERATORS;
     let operator = xtradb.runs(runs.bed(), name);
@@ -137,7 +136,7 @@ pub(crate) fn with_storage(runs: &Runs<'_>, name: &str) -> Beside {
 }
 
 impl Operator {
-    /// Makes a database of this name, and keeps it up until what is given back is dropped.
+    /// Creates a database, and keeps it running until the returned handle is dropped.
     pub(crate) fn runs(&'static self, bed: &Bed, name: &str) -> Beside {
         let mut resource = bare(self.kind, name);
         resource["metadata"]["namespace"] = json!(PLACE);
@@ -148,25 +147,28 @@ impl Operator {
             set.unwrap_or_else(|why| panic!("{name}: {why}"));
         }
         let client = bed.admin_client();
-        let version = made["apiVersion"].as_str().expect("a version").to_owned();
+        let version = made["apiVersion"]
+            .as_str()
+            .expect("the database should have an apiVersion")
+            .to_owned();
         let path = format!("/apis/{version}/namespaces/{PLACE}/{}/{name}", self.plural);
         bed.beside(async move {
             loop {
-                // What has changed meanwhile is looked at again.
+                // Conflicts are retried on the next pass.
                 drop(self.reconcile(&client, &path).await);
                 tokio::time::sleep(LOOK).await;
             }
         })
     }
 
-    /// The pods of a database, as a selector of a path.
+    /// Returns the label selector for the pods of a database.
     pub(crate) fn selector(&self, name: &str) -> String {
         let labels = self.labels.iter();
         let labels = labels.map(|(key, value)| format!("{key}={}", value.replace("{}", name)));
         labels.collect::<Vec<_>>().join(",")
     }
 
-    /// The pod that is the primary, where anything tells.
+    /// Returns the name of the primary pod, if the operator labels roles.
     pub(crate) fn primary(&self, name: &str) -> Option<String> {
         self.role.map(|_| self.pod(name, 0))
     }
@@ -182,7 +184,9 @@ impl Operator {
     }
 
     fn set(&self, resource: &Value) -> Value {
-        let name = resource["metadata"]["name"].as_str().expect("a name");
+        let name = resource["metadata"]["name"]
+            .as_str()
+            .expect("the database should have a name");
         let mut set = stateful_set(PLACE, &format!("{name}{}", self.suffix), SIZE);
         let labels = self.labels(name);
         set["metadata"]["ownerReferences"] = json!([owner(resource)]);
@@ -191,7 +195,8 @@ impl Operator {
         set
     }
 
-    /// One look: pods that are missing are made, each is told its role, and the resource how many have joined.
+    /// Creates missing pods, labels each with its role, and writes the number of joined members to
+    /// the status.
     async fn reconcile(&self, client: &Client, path: &str) -> Result<(), String> {
         let resource = ask(client, ("GET", path), None).await?;
         let name = resource["metadata"]["name"].as_str().unwrap_or_default();
@@ -206,7 +211,8 @@ impl Operator {
             match found {
                 None if self.alone => {
                     let made = self.instance(&resource, &pod);
-                    let made = serde_json::from_value(made).expect("a pod");
+                    let made =
+                        serde_json::from_value(made).expect("the manifest should be a valid Pod");
                     let created = pods.create(&PostParams::default(), &made).await;
                     created.map_err(|it| it.to_string())?;
                 }
@@ -243,7 +249,7 @@ impl Operator {
         ask(client, ("PATCH", &path), Some(&told)).await.map(drop)
     }
 
-    /// A pod that the operator makes itself.
+    /// Returns a pod that the operator creates directly.
     fn instance(&self, resource: &Value, pod: &str) -> Value {
         let name = resource["metadata"]["name"].as_str().unwrap_or_default();
         json!({"apiVersion": "v1", "kind": "Pod",

@@ -1,4 +1,4 @@
-//! The control planes of a run: tests that wait on one leave the processor to those on another.
+//! Pool of control planes. While tests wait on one cluster, tests on another can use the CPU.
 
 use std::ops::Deref;
 use std::sync::{Condvar, Mutex, OnceLock};
@@ -6,47 +6,51 @@ use std::thread;
 
 use crate::harness::{Bed, Programs, lock};
 
-/// How many there are, unless `FIREBREAK_BEDS` says otherwise: with more, a machine with two processors would be
-/// busy with them alone.
+/// Pool size unless `FIREBREAK_BEDS` is set. More control planes would saturate a host with two
+/// CPUs.
 const USUAL: usize = 2;
 
 static BEDS: OnceLock<Vec<Bed>> = OnceLock::new();
 
-/// Those that no test has.
+/// Clusters that no test is using.
 static FREE: Mutex<Vec<&'static Bed>> = Mutex::new(Vec::new());
 static GIVEN_BACK: Condvar = Condvar::new();
 
-/// One that a test has for itself.
+/// Exclusive use of a cluster, which returns to the pool on drop.
 pub(crate) struct Own(&'static Bed);
 
-/// How many there are to be for so many tests.
+/// Returns the pool size for a number of tests.
 pub(crate) fn wanted(tests: usize) -> usize {
     let most = std::env::var("FIREBREAK_BEDS").ok();
-    let most = most.map_or(USUAL, |it| it.parse().expect("FIREBREAK_BEDS is a number"));
+    let most = most.map_or(USUAL, |it| {
+        it.parse().expect("FIREBREAK_BEDS should be a number")
+    });
     tests.min(most).max(1)
 }
 
-/// Starts so many. They end when the run is interrupted.
+/// Starts `count` clusters. They shut down if the test run is interrupted.
 pub(crate) fn start(programs: &Programs, count: usize) {
     let start = |number| {
         let programs = programs.clone();
         move || Bed::start(programs, number)
     };
     let starting: Vec<_> = (0..count).map(|it| thread::spawn(start(it))).collect();
-    let beds = starting.into_iter().map(|it| it.join().expect("it starts"));
+    let beds = starting
+        .into_iter()
+        .map(|it| it.join().expect("the cluster should start"));
     let beds = BEDS.get_or_init(|| beds.collect());
     lock(&FREE).extend(beds);
     beds[0].when_interrupted(|| beds.iter().for_each(|it| it.end(false)));
 }
 
-/// One that no other test has; waits for it.
+/// Takes a free cluster, and blocks until there is one.
 pub(crate) fn take() -> Own {
     let free = GIVEN_BACK.wait_while(lock(&FREE), |free| free.is_empty());
     let mut free = free.unwrap_or_else(std::sync::PoisonError::into_inner);
     Own(free.remove(0))
 }
 
-/// Ends them all.
+/// Shuts down all clusters.
 pub(crate) fn end(failed: bool) {
     let beds = BEDS.get().into_iter().flatten();
     beds.for_each(|it| it.end(failed));

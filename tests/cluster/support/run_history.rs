@@ -1,4 +1,5 @@
-//! What becomes of runs, version by version: whoever looks now and then misses the phases that are short.
+//! Records every stored version of each ExperimentRun with a watch, because polling misses short
+//! phases.
 
 use std::collections::BTreeMap;
 use std::pin::pin;
@@ -12,19 +13,19 @@ use serde_json::Value;
 
 use crate::harness::{Bed, Beside, lock};
 
-/// How long a watch may take, in seconds, before it is begun anew.
+/// Timeout of one watch request, after which the watch is restarted.
 const WATCH: u32 = 240;
-/// How long after a failure it is tried again.
+/// Delay before the watch is restarted.
 const AGAIN: Duration = Duration::from_millis(200);
 
-/// A run, as far as it was followed.
+/// The observed history of one run.
 #[derive(Clone, Default)]
 pub(crate) struct Story {
-    /// It, as it was last stored.
+    /// The last stored version.
     pub(crate) run: Value,
-    /// The phases in which it was stored, in order.
+    /// The phases that were stored, in order.
     pub(crate) phases: Vec<String>,
-    /// Whether it is there no more.
+    /// Whether the run has been deleted.
     pub(crate) gone: bool,
 }
 
@@ -45,7 +46,7 @@ impl Story {
     }
 }
 
-/// Every run there is or was, by name.
+/// Histories of all current and deleted runs, by name.
 #[derive(Default)]
 pub(crate) struct Followed {
     stories: Mutex<BTreeMap<String, Story>>,
@@ -53,7 +54,7 @@ pub(crate) struct Followed {
 }
 
 impl Followed {
-    /// Follows the runs of the whole cluster until what is given back is dropped.
+    /// Watches the runs in all namespaces until the returned task is dropped.
     pub(crate) fn start(bed: &Bed) -> (Arc<Self>, Beside) {
         let kind = GroupVersionKind::gvk("firebreak.dev", "v1alpha1", "ExperimentRun");
         let resource = ApiResource::from_gvk_with_plural(&kind, "experimentruns");
@@ -63,7 +64,7 @@ impl Followed {
         let work = bed.beside(async move {
             let mut version = String::new();
             loop {
-                // One that ends goes on from where it was, and anew with what there is where that is not known any more.
+                // Resume from the last resourceVersion, or relist if it has expired.
                 if let Err(kube::Error::Api(_)) = own.follow(&runs, &mut version).await {
                     version.clear();
                 }
@@ -103,7 +104,7 @@ impl Followed {
         Ok(())
     }
 
-    /// Those that are not among these are gone.
+    /// Marks runs that are not in the list as deleted.
     fn keep(&self, there: &[DynamicObject]) {
         let names = || there.iter().filter_map(|it| it.metadata.name.as_ref());
         for (name, story) in lock(&self.stories).iter_mut() {
@@ -113,7 +114,7 @@ impl Followed {
 
     fn see(&self, run: &DynamicObject, gone: bool) {
         let name = run.metadata.name.clone().unwrap_or_default();
-        let run = serde_json::to_value(run).expect("it was JSON");
+        let run = serde_json::to_value(run).expect("the run should serialize");
         let mut stories = lock(&self.stories);
         let story = stories.entry(name).or_default();
         story.goes_on(run);
@@ -122,12 +123,12 @@ impl Followed {
         self.changed.notify_all();
     }
 
-    /// All of them, by name.
+    /// Returns all histories, by run name.
     pub(crate) fn all(&self) -> BTreeMap<String, Story> {
         lock(&self.stories).clone()
     }
 
-    /// Waits until a run is as `look` wants it. What it was then.
+    /// Waits until a run's history satisfies `predicate`, and returns it.
     pub(crate) fn until(
         &self,
         (name, what): (&str, &str),
@@ -144,7 +145,9 @@ impl Followed {
             let Some(left) = longest.checked_sub(begun.elapsed()) else {
                 let seen = story.map(|it| (it.phases.clone(), it.run["status"].to_string()));
                 drop(stories);
-                panic!("{name} {what}: not within {longest:?}; last seen: {seen:?}");
+                panic!(
+                    "timed out after {longest:?} waiting for: {name} {what}; last state: {seen:?}"
+                );
             };
             let waited = self.changed.wait_timeout(stories, left);
             stories = waited.unwrap_or_else(PoisonError::into_inner).0;

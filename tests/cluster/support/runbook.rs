@@ -1,25 +1,31 @@
-//! The pages of the runbook, followed as whoever was woken follows them.
+//! Runs the commands in the runbook, as an on-call engineer would.
 
 use std::path::Path;
 use std::process::Command;
 
 use crate::harness::{Bed, firebreak};
 
-/// What a page asks for that is not to be had here, and what is said of it: pods that are played have no logs.
+/// Commands that cannot work in the test cluster, each with its expected error. For example,
+/// simulated pods have no logs.
 const ELSEWHERE: [(&str, &str); 2] = [
     ("get certificates", "doesn't have a resource type"),
     ("logs --selector", "no preferred addresses"),
 ];
 
-/// Follows every page after a run, given as its namespace, its experiment and itself: each command under `Look` has to
-/// succeed.
+/// Runs each command under `Diagnosis` in every runbook page, and asserts that it succeeds.
+/// Placeholders are replaced by the namespace, experiment and name of a run.
 pub(crate) fn is_followed(bed: &Bed, (place, experiment, run): (&str, &str, &str)) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let pages = root.join("docs/runbook").read_dir().expect("the runbook");
+    let pages = root
+        .join("docs/runbook")
+        .read_dir()
+        .expect("docs/runbook should be readable");
     let (mut count, mut wrong) = (0, Vec::new());
     for page in pages {
-        let page = std::fs::read_to_string(page.expect("a page").path()).expect("a text");
-        for command in commands(&page, "Look") {
+        let page =
+            std::fs::read_to_string(page.expect("the directory entry should be readable").path())
+                .expect("the page should be UTF-8");
+        for command in commands(&page, "Diagnosis") {
             let command = command
                 .replace("NAMESPACE", place)
                 .replace("EXPERIMENT", experiment)
@@ -28,11 +34,11 @@ pub(crate) fn is_followed(bed: &Bed, (place, experiment, run): (&str, &str, &str
             wrong.extend(tried(bed, &command));
         }
     }
-    assert!(count > 30, "{count} commands");
+    assert!(count > 30, "found only {count} commands");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The commands that stand below a heading of a page, a line each.
+/// Returns the shell commands under a heading of a Markdown page, one per line.
 pub(crate) fn commands<'p>(page: &'p str, heading: &str) -> Vec<&'p str> {
     let below = |it: &'p str| it.strip_prefix(heading)?.strip_prefix('\n');
     let section = page.split("\n## ").find_map(below).unwrap_or_default();
@@ -43,10 +49,16 @@ pub(crate) fn commands<'p>(page: &'p str, heading: &str) -> Vec<&'p str> {
     bare.map(str::trim_end).collect()
 }
 
-/// What a command writes that is called as somebody at a terminal calls it; an error where it fails.
+/// Runs a command in bash, as a user at a terminal would. Returns its output, as an error if it
+/// fails.
 pub(crate) fn called(bed: &Bed, command: &str) -> Result<String, String> {
     let programs = [bed.control_plane().program("kubectl"), &firebreak()];
-    let folders = programs.map(|it| it.parent().expect("a folder").display().to_string());
+    let folders = programs.map(|it| {
+        it.parent()
+            .expect("the binary should be in a directory")
+            .display()
+            .to_string()
+    });
     let path = std::env::var("PATH").unwrap_or_default();
     let ended = Command::new("bash")
         .args(["-euc", command])
@@ -64,7 +76,7 @@ pub(crate) fn called(bed: &Bed, command: &str) -> Result<String, String> {
     }
 }
 
-/// What is wrong with a command.
+/// Runs a command and returns its error, unless the error is expected.
 fn tried(bed: &Bed, command: &str) -> Option<String> {
     let told = called(bed, command).err()?;
     let mut elsewhere = ELSEWHERE.iter();

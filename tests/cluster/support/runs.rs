@@ -1,5 +1,5 @@
-//! Sanctioned experiments and their runs, as tests need them: guards that may inject, something to inject into,
-//! and what became of each run.
+//! Fixture for SanctionedExperiments and their runs: guard replicas that may inject faults,
+//! workloads to target, and the history of each run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,22 +14,23 @@ use crate::support::guarded::{Guarded, PLACE, PODS};
 use crate::support::run_history::{Followed, Story};
 use crate::support::tools::Tools;
 
-/// How long a run may take. Some of them are told to hold out for minutes; one that never ends must not hold up all others.
+/// Time limit for a run. Some runs last minutes by design, but one that never ends must not block
+/// all other tests.
 pub(crate) const LONGEST: Duration = Duration::from_mins(8);
 
-/// By when what was hit has to have recovered, in seconds.
+/// Recovery deadline of the experiments, in seconds.
 pub(crate) const DEADLINE: u64 = 300;
 
-/// How often it is looked whether runs that await recovery are to be looked at.
+/// Interval between checks for runs that are waiting for recovery.
 const LOOK: Duration = Duration::from_secs(2);
 
-/// What lets the account of the program inject anything, where it is bound.
+/// ClusterRole that lets firebreak's ServiceAccount inject any fault, where it is bound.
 const ROLE: &str = "firebreak-injections";
 
-/// The label of everything that a run makes.
+/// Label on every object that a run creates.
 pub(crate) const RUN_UID: &str = "firebreak.dev/run-uid";
 
-/// Guards that may inject, and what there is to inject into.
+/// Guard replicas that may inject faults, with fake chaos controllers and a watch on runs.
 pub(crate) struct Runs<'a> {
     pub(crate) guarded: Guarded<'a>,
     pub(crate) followed: Arc<Followed>,
@@ -38,7 +39,8 @@ pub(crate) struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    /// So many guards, which may inject everywhere, or in one namespace alone.
+    /// Starts `count` replicas that may inject in one namespace, or in all if `namespace` is
+    /// `None`.
     pub(crate) fn start(bed: &'a Bed, count: usize, place: Option<&str>) -> Self {
         let guarded = Guarded::start(bed, count, &Settings::default());
         let (followed, following) = Followed::start(bed);
@@ -56,13 +58,13 @@ impl<'a> Runs<'a> {
         self.guarded.bed
     }
 
-    /// Makes a StatefulSet, and an experiment on it that says this besides what all say, and runs that. All have
-    /// the same name.
+    /// Creates a StatefulSet, an experiment on it with `spec` merged over the defaults, and a run.
+    /// All three have the same name.
     pub(crate) fn begin(&self, name: &str, spec: &Value) {
         self.begin_in((PLACE, name), spec);
     }
 
-    /// The same in another namespace.
+    /// Like [`Self::launch`], but in another namespace.
     pub(crate) fn begin_in(&self, (place, name): (&str, &str), spec: &Value) {
         self.make(&stateful_set(place, name, PODS), "statefulsets");
         let mut spec = spec.clone();
@@ -71,23 +73,29 @@ impl<'a> Runs<'a> {
         self.run((place, name), name);
     }
 
-    /// Makes an experiment that says this besides what all say.
+    /// Creates an experiment with `spec` merged over the defaults.
     pub(crate) fn experiment(&self, (place, name): (&str, &str), spec: &Value) {
         let mut whole = json!({
-            "hypothesis": "it gets over it",
+            "hypothesis": "the workload recovers",
             "targets": "Any",
             "preflight": {"stableFor": "3s"},
             "safety": {"minHealthy": 1},
             "recovery": recovery("2s"),
         });
-        let said = spec.as_object().expect("a map").clone();
-        whole.as_object_mut().expect("a map").extend(said);
+        let said = spec
+            .as_object()
+            .expect("the spec should be an object")
+            .clone();
+        whole
+            .as_object_mut()
+            .expect("the defaults should be an object")
+            .extend(said);
         let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"name": name, "namespace": place}, "spec": whole});
         self.make(&object, "sanctionedexperiments");
     }
 
-    /// Makes a run of an experiment.
+    /// Creates a run of an experiment.
     pub(crate) fn run(&self, (place, experiment): (&str, &str), name: &str) {
         let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": name, "namespace": place}, "spec": {"experiment": experiment}});
@@ -99,19 +107,19 @@ impl<'a> Runs<'a> {
         made.unwrap_or_else(|why| panic!("{plural} {}: {why}", object["metadata"]["name"]));
     }
 
-    /// Waits until a run is as `look` wants it. What it is then.
+    /// Waits until a run's history satisfies `predicate`, and returns it.
     pub(crate) fn until(&self, name: &str, what: &str, look: impl Fn(&Story) -> bool) -> Story {
         self.followed.until((name, what), LONGEST, look)
     }
 
-    /// Waits until a run was in one of these phases. What it is now.
+    /// Waits until a run has been in one of these phases, and returns its current state.
     pub(crate) fn reaches(&self, name: &str, phases: &[&str]) -> Value {
-        let what = format!("has been {phases:?}");
+        let what = format!("has reached one of {phases:?}");
         let has = |story: &Story| phases.iter().any(|phase| story.has_been(phase));
         self.until(name, &what, has).run
     }
 
-    /// Waits until a run is over, which ended so. What it was in the end.
+    /// Waits until a run is closed, asserts its outcome and reason, and returns its final state.
     pub(crate) fn ends(&self, name: &str, (outcome, reason): (&str, &str)) -> Value {
         let run = self.reaches(name, &["Closed"]);
         let ended = (text(&run, "/status/outcome"), text(&run, "/status/reason"));
@@ -119,29 +127,31 @@ impl<'a> Runs<'a> {
         run
     }
 
-    /// Waits until nothing is left of a run that is over: nothing that bears its label, nothing that is promised to
-    /// it, and nothing that keeps it from being deleted.
+    /// Waits until a closed run has no finalizer, no labelled objects and no reservations left.
     pub(crate) fn leaves_nothing(&self, name: &str) {
         let is_free = |story: &Story| story.gone || story.run["metadata"]["finalizers"].is_null();
-        let story = self.until(name, "is let go", is_free);
+        let story = self.until(name, "has no finalizer", is_free);
         let uid = text(&story.run, "/metadata/uid");
-        until(&format!("nothing of {name} is left"), || {
-            let made = self.made(uid);
-            let promised = self.promised(name);
-            if made.is_empty() && promised.is_empty() {
-                Ok(())
-            } else {
-                Err(format!("{made:?} {promised:?}"))
-            }
-        });
+        until(
+            &format!("{name} has no objects or reservations left"),
+            || {
+                let made = self.made(uid);
+                let promised = self.promised(name);
+                if made.is_empty() && promised.is_empty() {
+                    Ok(())
+                } else {
+                    Err(format!("{made:?} {promised:?}"))
+                }
+            },
+        );
     }
 
-    /// What there is that bears the label of a run.
+    /// Returns the objects that are labelled with a run's UID.
     pub(crate) fn made(&self, uid: &str) -> Vec<Value> {
         self.labelled(&format!("{RUN_UID}={uid}"))
     }
 
-    /// What there is that runs could have made, with this label.
+    /// Returns the objects with this label, among the kinds that runs create.
     pub(crate) fn labelled(&self, label: &str) -> Vec<Value> {
         let paths = [
             "chaos-mesh.org/v1alpha1/namespaces/guarded/podchaos",
@@ -156,7 +166,7 @@ impl<'a> Runs<'a> {
         paths.into_iter().flat_map(list).collect()
     }
 
-    /// What is promised to a run, one reservation a ledger.
+    /// Returns the reservations of a run, one per ledger.
     pub(crate) fn promised(&self, name: &str) -> Vec<Value> {
         let ledgers = self.guarded.ledgers();
         let ledgers = ledgers.as_array().into_iter().flatten();
@@ -165,20 +175,20 @@ impl<'a> Runs<'a> {
         own.cloned().collect()
     }
 
-    /// Changes something in the namespace, by a merge patch.
+    /// Applies a merge patch to the object at `/apis/<path>`.
     pub(crate) fn patch(&self, path: &str, patch: &Value) {
         let path = format!("/apis/{path}");
         until(&path, || self.bed().request(("PATCH", &path), Some(patch)));
     }
 
-    /// Has a run ended, as its user would.
+    /// Aborts a run, as its user would.
     pub(crate) fn abort(&self, name: &str) {
         self.wish(name, &json!({"abort": true}));
     }
 
-    /// Agrees to a run.
+    /// Approves a run.
     pub(crate) fn approve(&self, name: &str) {
-        self.wish(name, &json!({"approvedBy": "somebody"}));
+        self.wish(name, &json!({"approvedBy": "approver"}));
     }
 
     fn wish(&self, name: &str, spec: &Value) {
@@ -186,7 +196,7 @@ impl<'a> Runs<'a> {
         self.patch(&path, &json!({"spec": spec}));
     }
 
-    /// Lets go what a test that failed has left open, or nobody could remove it any more.
+    /// Removes the finalizers that a failed test has left, which would block deletion forever.
     fn let_go(&self) {
         let free = json!({"metadata": {"finalizers": null}});
         for kind in [
@@ -196,7 +206,9 @@ impl<'a> Runs<'a> {
         ] {
             let path = format!("/apis/{kind}");
             let left = self.bed().request(("GET", &path), None).unwrap_or_default();
-            let (version, plural) = kind.rsplit_once('/').expect("a plural");
+            let (version, plural) = kind
+                .rsplit_once('/')
+                .expect("the path should end in a resource name");
             for it in left["items"].as_array().into_iter().flatten() {
                 let (place, name) = (text(it, "/metadata/namespace"), text(it, "/metadata/name"));
                 let path = format!("/apis/{version}/namespaces/{place}/{plural}/{name}");
@@ -205,7 +217,7 @@ impl<'a> Runs<'a> {
         }
     }
 
-    /// Name and uid of each pod of a StatefulSet that is ready.
+    /// Returns the name and UID of each ready pod of a StatefulSet.
     pub(crate) fn pods(&self, name: &str) -> Vec<(String, String)> {
         self.bed().pods(PLACE, &format!("app={name}"))
     }
@@ -235,14 +247,15 @@ impl Drop for Runs<'_> {
     }
 }
 
-/// A recovery that may take long, and is stable once all was well for so long. It is looked at every minute: what nobody has
-/// seen for two of these is no evidence, and a busy machine may stand still for half a minute.
+/// Returns a recovery spec with a long deadline and the given `stableFor`. It polls every minute,
+/// because a gap of two poll intervals invalidates the evidence, and a busy host may stall for 30
+/// seconds.
 pub(crate) fn recovery(stable: &str) -> Value {
     json!({"deadline": format!("{DEADLINE}s"), "stableFor": stable, "poll": "60s"})
 }
 
-/// Has runs that await recovery looked at sooner than they say, until what is given back is dropped: whoever changes a run has
-/// it looked at.
+/// Makes the leader sample recovering runs sooner than their poll interval, until the returned task
+/// is dropped. It annotates each run, because any change triggers a reconcile.
 pub(crate) fn looked_at(bed: &Bed, followed: &Arc<Followed>) -> Beside {
     let (client, followed) = (bed.admin_client(), Arc::clone(followed));
     bed.beside(async move {
@@ -251,7 +264,7 @@ pub(crate) fn looked_at(bed: &Bed, followed: &Arc<Followed>) -> Beside {
             for (name, Story { run, gone, .. }) in followed.all() {
                 let look = text(&run, "/status/recovery/lastSample").to_owned();
                 let waits = !gone && !look.is_empty() && text(&run, "/status/phase") == "Verifying";
-                // One that is being looked at is let alone.
+                // Skip runs that have not been sampled since the last annotation.
                 if !waits || last.get(&name) == Some(&look) {
                     continue;
                 }
@@ -259,7 +272,7 @@ pub(crate) fn looked_at(bed: &Bed, followed: &Arc<Followed>) -> Beside {
                 let path = format!(
                     "/apis/firebreak.dev/v1alpha1/namespaces/{place}/experimentruns/{name}"
                 );
-                let note = json!({"metadata": {"annotations": {"looked-at": look}}});
+                let note = json!({"metadata": {"annotations": {"last-sample": look}}});
                 if ask(&client, ("PATCH", &path), Some(&note)).await.is_ok() {
                     last.insert(name, look);
                 }
@@ -269,7 +282,7 @@ pub(crate) fn looked_at(bed: &Bed, followed: &Arc<Followed>) -> Beside {
     })
 }
 
-/// What is granted by whoever wants experiments to run: everywhere, or in one namespace alone.
+/// Returns the binding that a user creates to enable experiments, in one namespace or cluster-wide.
 pub(crate) fn binding(place: Option<&str>) -> Value {
     let kind = place.map_or("ClusterRoleBinding", |_| "RoleBinding");
     let mut binding = json!({
@@ -285,7 +298,7 @@ pub(crate) fn binding(place: Option<&str>) -> Value {
     binding
 }
 
-/// A text of an object, empty where there is none.
+/// Returns the string at a JSON pointer, or an empty string if there is none.
 pub(crate) fn text<'v>(value: &'v Value, path: &str) -> &'v str {
     value
         .pointer(path)

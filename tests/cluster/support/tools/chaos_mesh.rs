@@ -1,5 +1,5 @@
-//! Chaos Mesh on an object that names its pods: one write a look, in the order in which the real controller was
-//! seen to write.
+//! Fake Chaos Mesh controller for objects that select pods by name. Each reconcile makes one write,
+//! in the order observed from the real controller.
 
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
@@ -12,11 +12,11 @@ const FINALIZER: &str = "chaos-mesh/records";
 const PAUSE: &str = "experiment.chaos-mesh.org/pause";
 const FORCED: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
 
-/// For how long a fault outlasts its time where its run has not seen it: a machine may stand still for half a minute, and then
-/// somebody has to lead again. Whoever needs longer has missed it.
+/// Time by which a fault is extended while its run has not observed it. The host may stall for 30
+/// seconds, and a leader must then be elected again. A run that takes longer misses the fault.
 const MISSED: SignedDuration = SignedDuration::from_secs(45);
 
-/// Sees to every object of one kind.
+/// Reconciles every object of one kind.
 pub(super) async fn look(hands: &Hands, refused: &Refused) {
     for object in hands.objects().await {
         note(refused, reconcile(hands, object).await);
@@ -32,7 +32,7 @@ async fn reconcile(hands: &Hands, mut object: DynamicObject) -> kube::Result<()>
     hands.save(&object).await
 }
 
-/// What is written next.
+/// Applies the next change to the object.
 async fn next(hands: &Hands, object: &mut DynamicObject) -> kube::Result<()> {
     let held = object.metadata.finalizers.is_some();
     if !held && !is_deleted(object) {
@@ -56,7 +56,7 @@ async fn next(hands: &Hands, object: &mut DynamicObject) -> kube::Result<()> {
     Ok(())
 }
 
-/// What the conditions say now, and whether the object may go.
+/// Updates the conditions, or removes the finalizer of a deleted object once they are current.
 fn conclude(object: &mut DynamicObject) {
     let conditions = conditions(object);
     if object.data["status"]["conditions"] != conditions {
@@ -74,12 +74,12 @@ fn action(object: &DynamicObject) -> &str {
     object.data["spec"]["action"].as_str().unwrap_or_default()
 }
 
-/// Kills cannot be taken back: neither a pause nor a duration means anything to them.
+/// Whether the fault is a kill, which cannot be reverted and ignores pauses and durations.
 fn is_instant(object: &DynamicObject) -> bool {
     ["pod-kill", "container-kill"].contains(&action(object))
 }
 
-/// To which phase the object is steered.
+/// Returns the desired phase of the object.
 async fn desired(hands: &Hands, object: &DynamicObject) -> &'static str {
     let paused = annotation(object, PAUSE) == "true";
     let over = match over_for(object) {
@@ -93,7 +93,8 @@ async fn desired(hands: &Hands, object: &DynamicObject) -> &'static str {
     }
 }
 
-/// For how long its time has been over, which counts from when it was made; nothing while it is not.
+/// Returns the time since the object's duration, counted from its creation, has elapsed. Returns
+/// `None` before that.
 fn over_for(object: &DynamicObject) -> Option<SignedDuration> {
     let made = object.metadata.creation_timestamp.as_ref()?.0;
     let lasts = object.data["spec"]["duration"].as_str()?;
@@ -102,7 +103,8 @@ fn over_for(object: &DynamicObject) -> Option<SignedDuration> {
     (!past.is_negative()).then_some(past)
 }
 
-/// The pods that the selection names, or a container of each where the fault is one of containers. None is hit yet.
+/// Returns a record for each selected pod, or for one container of each if the fault targets
+/// containers. None is injected yet.
 async fn records(hands: &Hands, object: &DynamicObject) -> kube::Result<Value> {
     let spec = &object.data["spec"];
     let whole = ["pod-kill", "pod-failure"].contains(&action(object))
@@ -110,7 +112,7 @@ async fn records(hands: &Hands, object: &DynamicObject) -> kube::Result<Value> {
     let mut records = Vec::new();
     for (place, pods) in spec["selector"]["pods"].as_object().into_iter().flatten() {
         for pod in pods.as_array().into_iter().flatten() {
-            let pod = pod.as_str().expect("a name");
+            let pod = pod.as_str().expect("the pod name should be a string");
             let mut id = format!("{place}/{pod}");
             if !whole {
                 let found = hands.pods(place).get(pod).await?;
@@ -127,7 +129,7 @@ async fn records(hands: &Hands, object: &DynamicObject) -> kube::Result<Value> {
     Ok(records.into())
 }
 
-/// Injects into one pod, or recovers one, before it is written down; whether there was one.
+/// Injects or recovers one pod, then updates its record. Returns whether there was such a pod.
 async fn act(hands: &Hands, object: &mut DynamicObject, wanted: &str) -> kube::Result<bool> {
     let (from, to, counted, what) = match wanted {
         "Run" => ("Not Injected", "Injected", "injectedCount", "inject"),
@@ -158,7 +160,7 @@ async fn act(hands: &Hands, object: &mut DynamicObject, wanted: &str) -> kube::R
         }
         "container-kill" => hands.restarts(pod).await?,
         "pod-failure" => hands.is_ready(pod, recovers).await?,
-        // The API server shows nothing of all others.
+        // Other faults have no effect that is visible in the API server.
         _ => {}
     }
     record["phase"] = json!(to);
@@ -172,7 +174,8 @@ fn all(object: &DynamicObject, phase: &str) -> bool {
     records.all(|it| it["phase"] == phase)
 }
 
-/// What the real one says: all is recovered also before anything was injected.
+/// Returns the conditions of the real controller, which also reports `AllRecovered` before anything
+/// was injected.
 fn conditions(object: &DynamicObject) -> Value {
     let paused = annotation(object, PAUSE) == "true";
     let rows = [

@@ -1,5 +1,5 @@
-//! The operator and the runner of Litmus on a ChaosEngine that names its pods or its node: the engine, the Job that
-//! the runner makes of it, and what is named there.
+//! Fake Litmus operator and runner, for a ChaosEngine that names its pods or its node. They update
+//! the engine, create its Job, and act on the named targets.
 
 use k8s_openapi::api::batch::v1::Job;
 use k8s_openapi::api::core::v1::{Node, Pod};
@@ -10,9 +10,10 @@ use serde_json::{Value, json};
 use super::{Hands, Mood, is_deleted};
 
 const FINALIZER: &str = "chaosengine.litmuschaos.io/finalizer";
-/// The label by which the operator finds what it has to stop.
+/// Label by which the operator finds the objects that it has to stop.
 const OF_ENGINE: &str = "chaosUID";
-/// What the hub says that the experiment does. Without it nobody could tell.
+/// The ChaosExperiment from the hub. Without it the guard cannot determine what the experiment
+/// does.
 pub(super) const POD_DELETE: &str = r#"
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosExperiment
@@ -32,10 +33,10 @@ spec:
       - {name: SEQUENCE, value: parallel}
 "#;
 
-/// The account that engines name for their runner.
+/// ServiceAccount that engines specify for their runner.
 pub(crate) const RUNNER: &str = "litmus-admin";
 
-/// The runner of engines, which is somebody else than the operator.
+/// The runner of engines, which has a different identity than the operator.
 pub(super) struct Runner(pub(super) Client);
 
 impl Runner {
@@ -47,7 +48,7 @@ impl Runner {
         Api::namespaced(self.0.clone(), &engine.namespace().unwrap_or_default())
     }
 
-    /// Makes the Job of the experiment. It bears the labels of its engine, all of them.
+    /// Creates the experiment's Job, with all labels of its engine.
     async fn make(&self, engine: &DynamicObject) -> kube::Result<()> {
         let (name, does) = (job(engine), experiment(engine));
         let mut labels = engine.labels().clone();
@@ -59,7 +60,7 @@ impl Runner {
                 "restartPolicy": "Never", "serviceAccountName": RUNNER,
                 "containers": [{"name": name, "image": "litmuschaos/go-runner:3.20.0",
                     "command": ["/bin/bash"], "args": ["-c", format!("./experiments -name {does}")]}]}}}});
-        let job: Job = serde_json::from_value(job).expect("a Job");
+        let job: Job = serde_json::from_value(job).expect("the manifest should be a valid Job");
         let jobs = self.jobs(engine);
         match jobs.create(&PostParams::default(), &job).await {
             Err(kube::Error::Api(status)) if status.reason == "AlreadyExists" => Ok(()),
@@ -67,7 +68,7 @@ impl Runner {
         }
     }
 
-    /// Does to the pods, or to the node, that the engine names what the API server shows.
+    /// Applies the effects that are visible in the API server to the engine's target pods or node.
     async fn hit(&self, hands: &Hands, engine: &DynamicObject) -> kube::Result<()> {
         let pods = self.pods(engine);
         match experiment(engine) {
@@ -89,7 +90,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Taints the node that the engine names, or takes its taints away.
+    /// Taints the engine's target node, or removes its taints.
     async fn taint(&self, engine: &DynamicObject, is: bool) -> kube::Result<()> {
         let wanted = variable(engine, "TAINTS").split_once(['=', ':']);
         let (key, rest) = wanted.unwrap_or_default();
@@ -103,7 +104,7 @@ impl Runner {
         done.map(drop)
     }
 
-    /// Takes back what lasts.
+    /// Reverts lasting effects.
     async fn recover(&self, engine: &DynamicObject) -> kube::Result<()> {
         match experiment(engine) {
             "node-taint" => self.taint(engine, false).await,
@@ -111,7 +112,7 @@ impl Runner {
         }
     }
 
-    /// Removes what it has made for an engine.
+    /// Deletes the Jobs that were created for an engine.
     async fn clear(&self, engine: &DynamicObject) -> kube::Result<()> {
         let uid = engine.uid().unwrap_or_default();
         let own = ListParams::default().labels(&format!("{OF_ENGINE}={uid}"));
@@ -125,13 +126,13 @@ fn job(engine: &DynamicObject) -> String {
     format!("{}-{}", experiment(engine), engine.name_any())
 }
 
-/// What its only experiment does.
+/// Returns the name of the engine's only experiment.
 fn experiment(engine: &DynamicObject) -> &str {
     let name = &engine.data["spec"]["experiments"][0]["name"];
     name.as_str().unwrap_or_default()
 }
 
-/// A variable of its only experiment.
+/// Returns an environment variable of the engine's only experiment.
 fn variable<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
     let all = &engine.data["spec"]["experiments"][0]["spec"]["components"]["env"];
     let mut all = all.as_array().into_iter().flatten();
@@ -141,7 +142,7 @@ fn variable<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
         .unwrap_or_default()
 }
 
-/// One write a look.
+/// Reconciles an engine, with at most one write to it.
 pub(super) async fn reconcile(
     hands: &Hands,
     runner: &Runner,
@@ -158,7 +159,7 @@ pub(super) async fn reconcile(
         }
         (false, "initialized") => run(hands, runner, &mut engine).await?,
         (true, "initialized") => stop(hands, runner, &mut engine).await?,
-        // What is over says so in its spec as well, or it would be begun again.
+        // A completed engine must also be stopped in its spec, or it would start again.
         (false, "completed") => {
             engine.data["spec"]["engineState"] = json!("stop");
             true
@@ -175,7 +176,7 @@ pub(super) async fn reconcile(
     Ok(())
 }
 
-/// Takes the experiment on; whether there is anything new to be told.
+/// Advances the experiment. Returns whether the status changed.
 async fn run(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube::Result<bool> {
     let lying = hands.mood(engine) == Mood::Lying;
     let lasts = variable(engine, "TOTAL_CHAOS_DURATION")
@@ -206,7 +207,7 @@ async fn run(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube
     Ok(true)
 }
 
-/// Aborts the experiment; whether that is done.
+/// Aborts the experiment. Returns whether it has stopped.
 async fn stop(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube::Result<bool> {
     if hands.mood(engine) == Mood::Stuck || !hands.is_time(engine, ("stop", 0)) {
         return Ok(false);

@@ -1,6 +1,9 @@
-//! Stand-ins for the controllers of chaos tools. They write what the real ones were seen to write, under their
-//! accounts, and treat each chaos object in the mood that its annotation names: tools are away, late, stuck, and
-//! mistaken. What the API server shows of a fault they bring about, and nothing else.
+//! Fake controllers of the chaos tools.
+//!
+//! They write what the real controllers were observed to write, under the same ServiceAccounts. An
+//! annotation on each chaos object selects their behaviour, so that tests can simulate tools that
+//! are down, slow, stuck or wrong. They produce only those effects of a fault that are visible in
+//! the API server.
 
 mod chaos_mesh;
 mod litmus;
@@ -22,27 +25,26 @@ use crate::harness::{Bed, Beside, ask, is_late, lock};
 use crate::support::guarded::PLACE;
 use crate::support::runs::RUN_UID;
 
-/// The annotation of a chaos object that names a mood.
-const MOOD: &str = "mood";
+/// Annotation on a chaos object that selects a [`ToolBehaviour`].
+const MOOD: &str = "behaviour";
 
-/// How long who is late takes for everything.
+/// Delay of every action of a slow controller.
 const LATE: Duration = Duration::from_secs(4);
 
-/// How often they look.
 const LOOK: Duration = Duration::from_millis(250);
 
-/// How a controller treats a chaos object.
+/// Behaviour of a fake controller towards one chaos object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mood {
-    /// It does at once what is asked for.
+    /// Acts immediately.
     Prompt,
-    /// It does the same a while later.
+    /// Acts after a delay.
     Late,
-    /// It injects, and neither recovers anything nor lets the object go.
+    /// Injects, but never recovers and never removes its finalizer.
     Stuck,
-    /// It says that it has injected, and has not.
+    /// Reports that it has injected, but has not.
     Lying,
-    /// It is not there.
+    /// Ignores the object, as if the controller were down.
     Away,
 }
 
@@ -55,22 +57,22 @@ impl Mood {
         Self::Away,
     ];
 
-    /// Metadata of a chaos object, or of its template, that asks for this mood.
+    /// Returns the metadata that selects this behaviour, for a chaos object or its template.
     pub(crate) fn metadata(self) -> Value {
         json!({"annotations": {MOOD: format!("{self:?}")}})
     }
 
-    /// The one that an object asks for, where it does.
+    /// Returns the behaviour that an object selects, if any.
     fn named(object: &DynamicObject) -> Option<Self> {
         let named = object.annotations().get(MOOD)?;
         Self::ALL.into_iter().find(|it| *named == format!("{it:?}"))
     }
 }
 
-/// What the controllers were refused: nobody may stand in the way of their bookkeeping.
+/// Errors that the controllers got. The guard must never deny their bookkeeping writes.
 type Refused = Arc<Mutex<Vec<String>>>;
 
-/// The kinds of Chaos Mesh, as paths have them.
+/// Kinds of Chaos Mesh and their resource names.
 const KINDS: [(&str, &str); 6] = [
     ("PodChaos", "podchaos"),
     ("NetworkChaos", "networkchaos"),
@@ -80,21 +82,21 @@ const KINDS: [(&str, &str); 6] = [
     ("TimeChaos", "timechaos"),
 ];
 
-/// The controllers, at work until they are dropped.
+/// The fake controllers, which run until dropped.
 pub(crate) struct Tools {
     refused: Refused,
     _work: [Beside; 2],
 }
 
 impl Tools {
-    /// For tests, where somebody is there for those that name a mood alone.
+    /// Starts the controllers for tests. They ignore objects that select no behaviour.
     pub(crate) fn start(bed: &Bed) -> Self {
         bed.apply(litmus::POD_DELETE);
         let runner = format!("{PLACE}:{RUNNER}");
         Self::at_work(bed, (&KINDS[..1], &runner), Mood::Away)
     }
 
-    /// For people, who get what they ask for.
+    /// Starts the controllers for the playground. By default they act immediately.
     pub(crate) fn prompt(bed: &Bed) -> Self {
         Self::at_work(bed, (&KINDS, "litmus:litmus-admin"), Mood::Prompt)
     }
@@ -132,14 +134,15 @@ impl Tools {
         }
     }
 
-    /// Fails when anything that they wrote was refused.
+    /// Asserts that none of the controllers' writes was denied.
     pub(crate) fn were_let_be(&self) {
         let refused = lock(&self.refused);
         assert!(refused.is_empty(), "{refused:?}");
     }
 }
 
-/// Notes down a refusal. Whoever finds that an object has changed, or is gone, looks again, and so does who got no answer.
+/// Records an error. NotFound, conflicts and timeouts are ignored, because the next pass retries
+/// them.
 fn note(refused: &Refused, done: kube::Result<()>) {
     match done {
         Err(kube::Error::Api(status)) if [404, 409].contains(&status.code) => {}
@@ -149,15 +152,15 @@ fn note(refused: &Refused, done: kube::Result<()>) {
     }
 }
 
-/// What a controller does it with.
+/// Clients and state of a fake controller for one kind.
 struct Hands {
     client: kube::Client,
-    /// Of who tells how a pod is, which is its node.
+    /// Client that writes pod statuses in place of the kubelet.
     node: kube::Client,
     resource: ApiResource,
-    /// How it treats what names no mood.
+    /// Behaviour for objects that select none.
     otherwise: Mood,
-    /// Since when something is to be done, by uid and what it is.
+    /// Time at which each action was first requested, by object UID and action.
     since: Mutex<BTreeMap<(String, &'static str), Instant>>,
 }
 
@@ -185,7 +188,7 @@ impl Hands {
         Api::namespaced(self.client.clone(), place)
     }
 
-    /// The chaos objects that somebody is there for.
+    /// Lists the chaos objects that the controller does not ignore.
     async fn objects(&self) -> Vec<DynamicObject> {
         let all: Api<DynamicObject> = Api::all_with(self.client.clone(), &self.resource);
         let list = all.list(&ListParams::default()).await;
@@ -193,7 +196,8 @@ impl Hands {
         items.filter(|it| self.mood(it) != Mood::Away).collect()
     }
 
-    /// Whether something that an object asks for has been due for so many seconds, and longer by who is late.
+    /// Whether an action on an object was first requested at least `seconds` ago, plus the delay of
+    /// a slow controller.
     fn is_time(&self, object: &DynamicObject, (what, seconds): (&'static str, u64)) -> bool {
         let late = self.mood(object) == Mood::Late;
         let wait = Duration::from_secs(seconds) + if late { LATE } else { Duration::ZERO };
@@ -203,8 +207,8 @@ impl Hands {
         begun.elapsed() >= wait
     }
 
-    /// Whether the run that has made an object has not seen its effect yet. It is given a while longer: a machine that stands
-    /// still for as long as a fault lasts would have nobody find any of it.
+    /// Whether the run that created an object has not observed its effect yet. The fault is then
+    /// extended, because the run would miss it entirely if the host stalled for its whole duration.
     async fn is_awaited(&self, object: &DynamicObject) -> bool {
         let Some(run) = object.labels().get(RUN_UID) else {
             return false;
@@ -217,7 +221,7 @@ impl Hands {
         all.any(|it| it["metadata"]["uid"] == **run && it["status"]["phase"] == "Injecting")
     }
 
-    /// Replaces the object in the version that was read, as all controllers do.
+    /// Replaces the object with a `resourceVersion` precondition, as all real controllers do.
     async fn save(&self, object: &DynamicObject) -> kube::Result<()> {
         let place = object.namespace().unwrap_or_default();
         let own: Api<DynamicObject> =
@@ -228,14 +232,14 @@ impl Hands {
             .map(drop)
     }
 
-    /// Has a pod be ready or not, as its node would tell once its image was replaced.
+    /// Sets a pod's Ready condition, as the kubelet would after its image was replaced.
     async fn is_ready(&self, pod: (&str, &str), ready: bool) -> kube::Result<()> {
         let status = if ready { "True" } else { "False" };
         let conditions = json!([{"type": "Ready", "status": status}]);
         self.tell(pod, json!({"conditions": conditions})).await
     }
 
-    /// Has the containers of a pod begin anew, as its node would tell.
+    /// Increments the restart counts of a pod's containers, as the kubelet would.
     async fn restarts(&self, pod: (&str, &str)) -> kube::Result<()> {
         let found = self.pods(pod.0).get(pod.1).await?;
         let statuses = found.status.and_then(|it| it.container_statuses);
@@ -253,20 +257,20 @@ impl Hands {
             .patch_status(name, &PatchParams::default(), &patch)
             .await
         {
-            // A pod that is gone has taken its fault with it.
+            // The fault ended when the pod was deleted.
             Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),
             other => other.map(drop),
         }
     }
 }
 
-/// A client of a service account that may do everything.
+/// Returns a client that authenticates as a ServiceAccount and has all permissions.
 fn client(bed: &Bed, account: &str) -> kube::Client {
     let name = format!("system:serviceaccount:{account}");
     bed.client(&bed.control_plane().certified(&name, Some("system:masters")))
 }
 
-/// Whether somebody has deleted it.
+/// Whether the object has a deletion timestamp.
 fn is_deleted(object: &DynamicObject) -> bool {
     object.metadata.deletion_timestamp.is_some()
 }
