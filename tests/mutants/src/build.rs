@@ -1,4 +1,4 @@
-//! The changed program: a copy of the project with every change in it, and the programs of its tests.
+//! Builds the test binaries of a copy of the project that contains all mutations.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,68 +8,73 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use syn::Item;
 
-use crate::change::{Changes, Mutation, around, is_of_tests};
+use crate::change::{Mutation, Mutations, is_test_only, site_at};
 
 pub(crate) struct Built {
-    /// Where the tests run.
+    /// Directory of the copy, in which the tests run.
     pub(crate) tree: PathBuf,
-    /// The programs with tests.
-    pub(crate) programs: Vec<PathBuf>,
+    /// Paths of the test binaries.
+    pub(crate) binaries: Vec<PathBuf>,
     pub(crate) mutations: Vec<Mutation>,
 }
 
-/// Copies the project into a folder, changes the files below the parts, and builds its tests. Changes that do not
-/// compile are left out.
-pub(crate) fn changed(project: &Path, folder: &Path, parts: &[String]) -> Result<Built> {
-    fs::create_dir_all(folder)?;
-    let folder = folder.canonicalize()?;
-    let tree = folder.join("tree");
+/// Copies the project into `dir`, mutates the files under the paths in `parts`, and builds the
+/// tests. Mutations that do not compile are left out.
+pub(crate) fn build_mutated(project: &Path, dir: &Path, parts: &[String]) -> Result<Built> {
+    fs::create_dir_all(dir)?;
+    let dir = dir.canonicalize()?;
+    let tree = dir.join("tree");
     copy(project, &tree)?;
     let mut files = Vec::new();
     modules(&tree, Path::new("src/lib.rs"), &mut files)?;
     files.retain(|file| parts.iter().any(|part| file.starts_with(part)));
     ensure!(
         !files.is_empty(),
-        "there is no code below {}",
+        "no source files under {}",
         parts.join(" ")
     );
 
-    let mut changes = Changes::default();
+    let mut inserted = Mutations::default();
     loop {
-        changes = Changes::without(changes.left_out);
+        inserted = Mutations::without(inserted.left_out);
         for file in &files {
             let name = file.display().to_string();
-            let text = changes
-                .make(&name, &fs::read_to_string(project.join(file))?)
+            let text = inserted
+                .mutate(&name, &fs::read_to_string(project.join(file))?)
                 .context(name)?;
             fs::write(tree.join(file), text)?;
         }
-        let (programs, errors) = build(&tree, &folder.join("target"))?;
+        let (binaries, errors) = build(&tree, &dir.join("target"))?;
         if errors.is_empty() {
-            let mutations = changes.mutations;
+            let mutations = inserted.mutations;
             return Ok(Built {
                 tree,
-                programs,
+                binaries,
                 mutations,
             });
         }
-        let before = changes.left_out.len();
+        let before = inserted.left_out.len();
         for error in &errors {
-            changes.left_out.extend(guilty(&tree, error)?);
+            inserted.left_out.extend(failing_sites(&tree, error)?);
         }
-        let more = changes.left_out.len() - before;
-        let said = || {
+        let more = inserted.left_out.len() - before;
+        let message = || {
             errors
                 .iter()
                 .filter_map(|it| it["rendered"].as_str())
                 .collect::<String>()
         };
-        ensure!(more > 0, "the program does not compile:\n{}", said());
-        eprintln!("{more} places do not compile when they are changed, and are left out");
+        ensure!(
+            more > 0,
+            "the mutated crate does not compile:\n{}",
+            message()
+        );
+        eprintln!("leaving out {more} mutation sites that do not compile");
     }
 }
 
-/// Copies what is under version control, or could be. The switches are a module of the copy, which is held to no lint.
+/// Copies the files that Git tracks or does not ignore. Adds the switches as a module, and removes
+/// the lints.
 fn copy(project: &Path, tree: &Path) -> Result<()> {
     if tree.exists() {
         fs::remove_dir_all(tree)?;
@@ -91,8 +96,8 @@ fn copy(project: &Path, tree: &Path) -> Result<()> {
     );
     for file in String::from_utf8(listed.stdout)?.split_terminator('\0') {
         let (from, to) = (project.join(file), tree.join(file));
-        fs::create_dir_all(to.parent().context("a file in a folder")?)?;
-        // It may have been deleted.
+        fs::create_dir_all(to.parent().context("file has no parent directory")?)?;
+        // A tracked file may have been deleted.
         if from.is_file() {
             fs::copy(from, to)?;
         }
@@ -109,12 +114,12 @@ fn copy(project: &Path, tree: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A file, and the modules that it has in files of their own; not those of tests.
+/// Collects a file and the files of its submodules, except test modules.
 fn modules(tree: &Path, file: &Path, all: &mut Vec<PathBuf>) -> Result<()> {
     let text = fs::read_to_string(tree.join(file))?;
     let code = syn::parse_file(&text).with_context(|| file.display().to_string())?;
     let is_root = file.ends_with("mod.rs") || file.ends_with("lib.rs");
-    let folder = if is_root {
+    let dir = if is_root {
         file.with_file_name("")
     } else {
         file.with_extension("")
@@ -122,15 +127,15 @@ fn modules(tree: &Path, file: &Path, all: &mut Vec<PathBuf>) -> Result<()> {
     all.push(file.to_owned());
     for item in code.items {
         let Item::Mod(module) = item else { continue };
-        if module.content.is_none() && !is_of_tests(&module.attrs) {
+        if module.content.is_none() && !is_test_only(&module.attrs) {
             let (name, own) = (
                 module.ident.to_string(),
-                folder.join(format!("{}.rs", module.ident)),
+                dir.join(format!("{}.rs", module.ident)),
             );
             let path = if tree.join(&own).exists() {
                 own
             } else {
-                folder.join(name).join("mod.rs")
+                dir.join(name).join("mod.rs")
             };
             modules(tree, &path, all)?;
         }
@@ -138,7 +143,7 @@ fn modules(tree: &Path, file: &Path, all: &mut Vec<PathBuf>) -> Result<()> {
     Ok(())
 }
 
-/// Builds the tests: their programs, and the errors of the compiler.
+/// Builds the tests. Returns their binaries and the compiler errors.
 fn build(tree: &Path, target: &Path) -> Result<(Vec<PathBuf>, Vec<Value>)> {
     let output = Command::new("cargo")
         .args([
@@ -154,27 +159,27 @@ fn build(tree: &Path, target: &Path) -> Result<(Vec<PathBuf>, Vec<Value>)> {
         .current_dir(tree)
         .stderr(Stdio::inherit())
         .output()?;
-    let (mut programs, mut errors) = (Vec::new(), Vec::new());
+    let (mut binaries, mut errors) = (Vec::new(), Vec::new());
     for line in String::from_utf8(output.stdout)?.lines() {
-        let mut said: Value = serde_json::from_str(line)?;
-        if said["message"]["level"] == "error" {
-            errors.push(said["message"].take());
-        } else if said["profile"]["test"] == true
-            && let Some(path) = said["executable"].as_str()
+        let mut message: Value = serde_json::from_str(line)?;
+        if message["message"]["level"] == "error" {
+            errors.push(message["message"].take());
+        } else if message["profile"]["test"] == true
+            && let Some(path) = message["executable"].as_str()
         {
-            programs.push(PathBuf::from(path));
+            binaries.push(PathBuf::from(path));
         }
     }
     ensure!(
         output.status.success() || !errors.is_empty(),
         "cargo failed"
     );
-    Ok((programs, errors))
+    Ok((binaries, errors))
 }
 
-/// The places that an error is about.
-fn guilty(tree: &Path, error: &Value) -> Result<Vec<usize>> {
-    let mut places = Vec::new();
+/// Returns the mutation sites that a compiler error points to.
+fn failing_sites(tree: &Path, error: &Value) -> Result<Vec<usize>> {
+    let mut sites = Vec::new();
     for span in error["spans"]
         .as_array()
         .into_iter()
@@ -184,7 +189,7 @@ fn guilty(tree: &Path, error: &Value) -> Result<Vec<usize>> {
         let file = tree.join(span["file_name"].as_str().unwrap_or_default());
         let start = span["byte_start"].as_u64().unwrap_or_default();
         let text = fs::read_to_string(&file).with_context(|| file.display().to_string())?;
-        places.extend(around(&text, usize::try_from(start)?));
+        sites.extend(site_at(&text, usize::try_from(start)?));
     }
-    Ok(places)
+    Ok(sites)
 }

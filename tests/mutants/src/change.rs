@@ -1,4 +1,5 @@
-//! Puts every change into a file, each behind a switch: until one is on, the program does what it did.
+//! Inserts all mutations into a file, each behind a runtime switch. The code behaves as before
+//! until one is enabled.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -13,17 +14,17 @@ use syn::{
 
 use crate::values::values;
 
-/// A change that can be switched on.
+/// A mutation that can be enabled at run time.
 pub(crate) struct Mutation {
     pub(crate) number: usize,
     pub(crate) line: usize,
     /// The file and the function.
-    pub(crate) place: String,
-    /// The place and the change, the same for as long as the code there is.
+    pub(crate) location: String,
+    /// The location and a description. It is stable as long as that code does not change.
     pub(crate) name: String,
 }
 
-/// What stands for each operator in turn.
+/// Replacements for each operator.
 const OPERATORS: &[(&str, &[&str])] = &[
     ("&&", &["||"]),
     ("||", &["&&"]),
@@ -48,17 +49,17 @@ const OPERATORS: &[(&str, &[&str])] = &[
     ("|=", &["&="]),
 ];
 
-/// The changes of all files, which are numbered through.
+/// The mutations of all files, numbered consecutively.
 #[derive(Default)]
-pub(crate) struct Changes {
+pub(crate) struct Mutations {
     pub(crate) mutations: Vec<Mutation>,
-    /// The places that do not compile with their changes, by the first of those.
+    /// Sites whose mutations do not compile, by the number of their first mutation.
     pub(crate) left_out: BTreeSet<usize>,
     next: usize,
 }
 
-impl Changes {
-    /// None yet, and never any at some places.
+impl Mutations {
+    /// Creates an empty set that skips the sites in `left_out`.
     pub(crate) fn without(left_out: BTreeSet<usize>) -> Self {
         Self {
             left_out,
@@ -66,22 +67,22 @@ impl Changes {
         }
     }
 
-    /// A file with all its changes.
-    pub(crate) fn make(&mut self, path: &str, text: &str) -> syn::Result<String> {
+    /// Returns the source of a file with all its mutations inserted.
+    pub(crate) fn mutate(&mut self, path: &str, text: &str) -> syn::Result<String> {
         let file = syn::parse_file(text)?;
-        let mut changing = Changing {
+        let mut mutator = Mutator {
             text,
-            within: vec![path.to_owned()],
-            instead: BTreeMap::new(),
+            scope: vec![path.to_owned()],
+            replacements: BTreeMap::new(),
             all: self,
         };
-        changing.visit_file(&file);
-        Ok(changing.changed(0..text.len()))
+        mutator.visit_file(&file);
+        Ok(mutator.take_mutated(0..text.len()))
     }
 }
 
-/// The first change of the innermost place around an offset of a changed file.
-pub(crate) fn around(text: &str, offset: usize) -> Option<usize> {
+/// Returns the first mutation of the innermost site that contains an offset in a mutated file.
+pub(crate) fn site_at(text: &str, offset: usize) -> Option<usize> {
     let mut open = Vec::new();
     for (at, _) in text[..offset].match_indices("/*") {
         let mark = text[at + 2..].split("*/").next().unwrap_or_default();
@@ -94,8 +95,8 @@ pub(crate) fn around(text: &str, offset: usize) -> Option<usize> {
     open.pop()
 }
 
-/// Whether an item is only there in tests.
-pub(crate) fn is_of_tests(attributes: &[Attribute]) -> bool {
+/// Whether an item is compiled only for tests.
+pub(crate) fn is_test_only(attributes: &[Attribute]) -> bool {
     let is_test = |attribute: &Attribute| {
         attribute.path().is_ident("test")
             || attribute.path().is_ident("cfg")
@@ -106,21 +107,22 @@ pub(crate) fn is_of_tests(attributes: &[Attribute]) -> bool {
     attributes.iter().any(is_test)
 }
 
-struct Changing<'c> {
+struct Mutator<'c> {
     text: &'c str,
-    /// The file, and the items around.
-    within: Vec<String>,
-    /// What stands in the place of a part of the text, by where that begins, and where it ends.
-    instead: BTreeMap<usize, (usize, String)>,
-    all: &'c mut Changes,
+    /// The file, followed by the enclosing items.
+    scope: Vec<String>,
+    /// Pending replacements by start offset, each with its end offset and new text.
+    replacements: BTreeMap<usize, (usize, String)>,
+    all: &'c mut Mutations,
 }
 
-impl Changing<'_> {
-    /// A part of the text as it is by now. Whoever takes it puts something in its place.
-    fn changed(&mut self, part: Range<usize>) -> String {
+impl Mutator<'_> {
+    /// Returns a range of the source with its pending replacements applied, and consumes them. The
+    /// caller must store a replacement for the range.
+    fn take_mutated(&mut self, part: Range<usize>) -> String {
         let (mut text, mut at) = (String::new(), part.start);
-        while let Some((&start, _)) = self.instead.range(at..part.end).next() {
-            let (end, new) = self.instead.remove(&start).unwrap_or_default();
+        while let Some((&start, _)) = self.replacements.range(at..part.end).next() {
+            let (end, new) = self.replacements.remove(&start).unwrap_or_default();
             text += &self.text[at..start];
             text += &new;
             at = end;
@@ -128,35 +130,36 @@ impl Changing<'_> {
         text + &self.text[at..part.end]
     }
 
-    /// Notes the changes of a place, and tells the number of the first; `None` where it is left out.
-    fn place(&mut self, at: &impl Spanned, changes: &[String]) -> Option<usize> {
+    /// Records the mutations of a site and returns the number of the first, or `None` if the site
+    /// is left out.
+    fn add_site(&mut self, at: &impl Spanned, changes: &[String]) -> Option<usize> {
         let first = self.all.next;
         self.all.next += changes.len();
         if changes.is_empty() || self.all.left_out.contains(&first) {
             return None;
         }
-        let place = format!("{} {}", self.within[0], self.within[1..].join("::"));
+        let location = format!("{} {}", self.scope[0], self.scope[1..].join("::"));
         for (number, change) in (first..).zip(changes) {
             self.all.mutations.push(Mutation {
                 number,
                 line: at.span().start().line,
-                name: format!("{place}: {change}"),
-                place: place.clone(),
+                name: format!("{location}: {change}"),
+                location: location.clone(),
             });
         }
         Some(first)
     }
 
-    /// Puts a text in the place of an expression.
-    fn put(&mut self, of: &impl Spanned, first: usize, text: &str) {
+    /// Replaces an expression with `text`.
+    fn replace_expr(&mut self, of: &impl Spanned, first: usize, text: &str) {
         let range = of.span().byte_range();
-        self.instead.insert(
+        self.replacements.insert(
             range.start,
             (range.end, marked(first, &format!("({text})"))),
         );
     }
 
-    /// The source of an expression, in one line that is not too long.
+    /// Returns the source of an expression on one line, truncated if it is long.
     fn source(&self, of: &impl Spanned) -> String {
         let text = &self.text[of.span().byte_range()];
         let words: Vec<&str> = text.split_whitespace().collect();
@@ -167,49 +170,49 @@ impl Changing<'_> {
         }
     }
 
-    /// Visits what stands within an item.
+    /// Visits the contents of an item.
     fn inside(&mut self, name: String, visit: impl FnOnce(&mut Self)) {
-        self.within.push(name);
+        self.scope.push(name);
         visit(self);
-        self.within.pop();
+        self.scope.pop();
     }
 
-    /// Lets a function answer something else at once.
-    fn answers(&mut self, signature: &Signature, body: &Brace, source: &str) {
+    /// Adds mutations that make a function return another value immediately.
+    fn mutate_return(&mut self, signature: &Signature, body: &Brace, source: &str) {
         let values = match &signature.output {
             ReturnType::Default => vec!["()".to_owned()],
             ReturnType::Type(_, of) => values(of),
         };
         let mut text = "{".to_owned();
-        // Nothing is changed where a body has that value already.
+        // Skip a value that is already the whole body.
         for value in values.iter().filter(|value| !is_same(source, value)) {
-            if let Some(number) = self.place(&signature.ident, &[format!("answers {value}")]) {
-                let answer = format!("if {} {{ return {value}; }}", on(number));
-                text += &marked(number, &answer);
+            if let Some(number) = self.add_site(&signature.ident, &[format!("answers {value}")]) {
+                let early_return = format!("if {} {{ return {value}; }}", on(number));
+                text += &marked(number, &early_return);
             }
         }
         let range = body.span.open().byte_range();
-        self.instead.insert(range.start, (range.end, text));
+        self.replacements.insert(range.start, (range.end, text));
     }
 
-    /// Takes the condition of an arm for true, or for false.
+    /// Adds mutations that replace a match guard with `true` and with `false`.
     fn guard(&mut self, guard: &Expr) {
         let source = self.source(guard);
         let changes = ["true", "false"].map(|value| format!("takes {source} for {value}"));
-        if let Some(first) = self.place(guard, &changes) {
-            let text = self.changed(guard.span().byte_range());
+        if let Some(first) = self.add_site(guard, &changes) {
+            let text = self.take_mutated(guard.span().byte_range());
             let text = format!("{} || !{} && ({text})", on(first), on(first + 1));
-            self.put(guard, first, &text);
+            self.replace_expr(guard, first, &text);
         }
     }
 
-    /// Lets an arm never match; the last one takes what is left.
+    /// Adds a mutation that disables a match arm. The final wildcard arm takes its cases.
     fn arm(&mut self, pattern: &Pat) {
         let change = format!("without the arm {}", self.source(pattern));
-        if let Some(number) = self.place(pattern, &[change]) {
+        if let Some(number) = self.add_site(pattern, &[change]) {
             let range = pattern.span().byte_range();
             let text = format!("{} if !{}", &self.text[range.clone()], on(number));
-            self.instead
+            self.replacements
                 .insert(range.start, (range.end, marked(number, &text)));
         }
     }
@@ -218,15 +221,15 @@ impl Changing<'_> {
         let source = self.text[body.span().byte_range()].trim_matches(['{', '}']);
         if signature.constness.is_none() && !source.trim().is_empty() {
             self.inside(signature.ident.to_string(), |it| {
-                it.answers(signature, &body.brace_token, source);
+                it.mutate_return(signature, &body.brace_token, source);
                 it.visit_block(body);
             });
         }
     }
 }
 
-impl<'ast> Visit<'ast> for Changing<'_> {
-    // What is computed when the program is compiled has no switches.
+impl<'ast> Visit<'ast> for Mutator<'_> {
+    // Code that is evaluated at compile time cannot have runtime switches.
     fn visit_item_const(&mut self, _: &'ast ItemConst) {}
     fn visit_item_static(&mut self, _: &'ast ItemStatic) {}
     fn visit_impl_item_const(&mut self, _: &'ast syn::ImplItemConst) {}
@@ -243,7 +246,7 @@ impl<'ast> Visit<'ast> for Changing<'_> {
     }
 
     fn visit_item_mod(&mut self, module: &'ast ItemMod) {
-        if !is_of_tests(&module.attrs) {
+        if !is_test_only(&module.attrs) {
             self.inside(module.ident.to_string(), |it| {
                 visit::visit_item_mod(it, module);
             });
@@ -251,20 +254,20 @@ impl<'ast> Visit<'ast> for Changing<'_> {
     }
 
     fn visit_item_impl(&mut self, block: &'ast ItemImpl) {
-        if !is_of_tests(&block.attrs) {
+        if !is_test_only(&block.attrs) {
             let name = self.source(&block.self_ty).replace(['`', ' '], "");
             self.inside(name, |it| visit::visit_item_impl(it, block));
         }
     }
 
     fn visit_item_fn(&mut self, function: &'ast ItemFn) {
-        if !is_of_tests(&function.attrs) {
+        if !is_test_only(&function.attrs) {
             self.function(&function.sig, &function.block);
         }
     }
 
     fn visit_impl_item_fn(&mut self, function: &'ast ImplItemFn) {
-        if !is_of_tests(&function.attrs) {
+        if !is_test_only(&function.attrs) {
             self.function(&function.sig, &function.block);
         }
     }
@@ -300,15 +303,18 @@ impl<'ast> Visit<'ast> for Changing<'_> {
             _ => return,
         };
         let change = format!("{} without {sign}", self.source(unary));
-        let Some(number) = self.place(unary, &[change]) else {
+        let Some(number) = self.add_site(unary, &[change]) else {
             return;
         };
-        let (inner, on) = (self.changed(unary.expr.span().byte_range()), on(number));
+        let (inner, on) = (
+            self.take_mutated(unary.expr.span().byte_range()),
+            on(number),
+        );
         let text = match sign {
             '!' => format!("(!{inner}) != {on}"),
             _ => format!("match {inner} {{ v => if {on} {{ v }} else {{ -v }} }}"),
         };
-        self.put(unary, number, &text);
+        self.replace_expr(unary, number, &text);
     }
 
     fn visit_expr_binary(&mut self, binary: &'ast ExprBinary) {
@@ -325,12 +331,12 @@ impl<'ast> Visit<'ast> for Changing<'_> {
             .iter()
             .map(|other| format!("{source} with {other}"))
             .collect();
-        let Some(first) = self.place(&binary.op, &changes) else {
+        let Some(first) = self.add_site(&binary.op, &changes) else {
             return;
         };
-        let left = self.changed(binary.left.span().byte_range());
-        let right = self.changed(binary.right.span().byte_range());
-        self.put(
+        let left = self.take_mutated(binary.left.span().byte_range());
+        let right = self.take_mutated(binary.right.span().byte_range());
+        self.replace_expr(
             binary,
             first,
             &switched(first, (&left, sign, &right), others),
@@ -338,7 +344,7 @@ impl<'ast> Visit<'ast> for Changing<'_> {
     }
 }
 
-/// An expression with its operator and, where one is on, another.
+/// Returns a binary expression that uses another operator while one of its mutations is enabled.
 fn switched(first: usize, (left, sign, right): (&str, &str, &str), others: &[&str]) -> String {
     let on_first = on(first);
     let choice = |left: &str| {
@@ -348,7 +354,7 @@ fn switched(first: usize, (left, sign, right): (&str, &str, &str), others: &[&st
         format!("{}{{ {left} {sign} r }}", each.collect::<String>())
     };
     match sign {
-        // The right side is only looked at where the left one does not decide.
+        // Preserve short-circuit evaluation.
         "&&" => format!("{{ let l = {left}; if l == {on_first} {{ l }} else {{ {right} }} }}"),
         "||" => format!("{{ let l = {left}; if l != {on_first} {{ l }} else {{ {right} }} }}"),
         "==" | "!=" => format!("({left} {sign} {right}) != {on_first}"),
@@ -367,12 +373,12 @@ fn on(number: usize) -> String {
     format!("crate::mutant::on({number})")
 }
 
-/// A text with marks around, by which an error of the compiler is found to be of this place.
+/// Wraps `text` in marker comments, which map compiler errors back to this site.
 fn marked(first: usize, text: &str) -> String {
     format!("/*<{first}*/{text}/*{first}>*/")
 }
 
-/// Whether a condition also names what it finds, which only `if` and `while` can.
+/// Whether a condition contains a `let`, which is valid only in `if` and `while`.
 fn has_let(condition: &Expr) -> bool {
     match condition {
         Expr::Let(_) => true,

@@ -1,4 +1,5 @@
-//! The changes that nobody can notice: a line each, as this program names it, below a line with the reason.
+//! The list of mutations that no test can catch. Each line has the name that this tool prints,
+//! below a comment line with the reason.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,7 +12,7 @@ use crate::change::Mutation;
 pub(crate) struct Explained(BTreeSet<String>);
 
 impl Explained {
-    /// Reads those below the parts of the program that are changed.
+    /// Reads the entries under the paths that are being mutated.
     pub(crate) fn read(path: &Path, parts: &[String]) -> Result<Self> {
         let text = fs::read_to_string(path).with_context(|| path.display().to_string())?;
         let mut explained = BTreeSet::new();
@@ -21,7 +22,11 @@ impl Explained {
                 reason = !line.is_empty();
                 continue;
             }
-            ensure!(reason, "{}: no reason above {line}", path.display());
+            ensure!(
+                reason,
+                "{}: entry has no reason comment above it: {line}",
+                path.display()
+            );
             if parts.iter().any(|part| line.starts_with(part.as_str())) {
                 explained.insert(line.to_owned());
             }
@@ -33,7 +38,7 @@ impl Explained {
         self.0.contains(&mutation.name)
     }
 
-    /// Those that the code has no more.
+    /// Returns the entries that no longer match a mutation.
     pub(crate) fn outdated(&self, mutations: &[Mutation]) -> Vec<&str> {
         let names: BTreeSet<&str> = mutations.iter().map(|it| it.name.as_str()).collect();
         let all = self.0.iter().map(String::as_str);

@@ -1,4 +1,4 @@
-//! Switches each change on, and runs the tests that reach it until one fails.
+//! Enables each mutation in turn, and runs the tests that reach it until one fails.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -8,66 +8,78 @@ use rayon::prelude::*;
 
 use crate::build::Built;
 use crate::change::Mutation;
-use crate::tests::{Test, noticed};
+use crate::tests::{Test, first_failure};
 
-/// How long tests may take for one change, in seconds; so much has noticed nearly all that any test notices.
-const PATIENCE: f64 = 60.0;
+/// Test time for one mutation, in seconds. This was enough for nearly all mutations that any test
+/// catches.
+const TEST_BUDGET_SECONDS: f64 = 60.0;
 
-/// After how many changes it is told how far it has come.
-const TOLD_EVERY: usize = 100;
+/// Number of mutations between progress messages.
+const PROGRESS_INTERVAL: usize = 100;
 
-/// How often each test has noticed a change of a function or of a file.
-type Noticed = HashMap<String, HashMap<String, usize>>;
+/// Number of mutations that each test has caught, by function or file.
+type CatchCounts = HashMap<String, HashMap<String, usize>>;
 
-/// The changes that no test notices; each is named as soon as that is known.
-pub(crate) fn unnoticed<'m>(
+/// Returns the mutations that no test catches, and prints each as soon as it is found.
+pub(crate) fn survivors<'m>(
     mutations: &[&'m Mutation],
     tests: &[Test],
     built: &Built,
 ) -> Vec<&'m Mutation> {
-    let before = Mutex::new(Noticed::new());
-    eprintln!("{} changes are switched on in turn", mutations.len());
-    // In their order, so that a run that is interrupted has told of everything up to a place.
+    let catches = Mutex::new(CatchCounts::new());
+    eprintln!("testing {} mutations", mutations.len());
+    // Go in order, so that an interrupted run has covered everything up to some location.
     let all = mutations.iter().copied().enumerate().map(|(at, mutation)| {
-        if at % TOLD_EVERY == 0 {
-            eprintln!("{at} of {}: {}", mutations.len(), mutation.place);
+        if at % PROGRESS_INTERVAL == 0 {
+            eprintln!("{at} of {}: {}", mutations.len(), mutation.location);
         }
         mutation
     });
-    let is_unnoticed = |mutation: &&Mutation| !hunt(mutation, tests, built, &before);
-    let mut unnoticed: Vec<&Mutation> = all.par_bridge().filter(is_unnoticed).collect();
-    unnoticed.sort_by_key(|it| it.number);
-    unnoticed
+    let survives = |mutation: &&Mutation| !is_caught(mutation, tests, built, &catches);
+    let mut survivors: Vec<&Mutation> = all.par_bridge().filter(survives).collect();
+    survivors.sort_by_key(|it| it.number);
+    survivors
 }
 
-/// Whether a test notices a change. Those that noticed others near it come first, then the quickest.
-fn hunt(mutation: &Mutation, tests: &[Test], built: &Built, before: &Mutex<Noticed>) -> bool {
-    let file = mutation.place.split(' ').next().unwrap_or_default();
-    let near = [mutation.place.as_str(), file];
+/// Whether a test catches a mutation. Tests that caught nearby mutations run first, then the
+/// fastest.
+fn is_caught(
+    mutation: &Mutation,
+    tests: &[Test],
+    built: &Built,
+    catches: &Mutex<CatchCounts>,
+) -> bool {
+    let file = mutation.location.split(' ').next().unwrap_or_default();
+    let near = [mutation.location.as_str(), file];
     let mut reaching: Vec<&Test> = tests
         .iter()
         .filter(|test| test.reaches.contains(&mutation.number))
         .collect();
     {
-        let before = before.lock().expect("nobody panics with it");
+        let catches = catches.lock().expect("the lock should not be poisoned");
         let times =
-            |at: &str, test: &Test| before.get(at).and_then(|it| it.get(&test.name)).copied();
+            |at: &str, test: &Test| catches.get(at).and_then(|it| it.get(&test.name)).copied();
         reaching.sort_by(|a, b| a.seconds.total_cmp(&b.seconds));
         reaching.sort_by_key(|test| Reverse(near.map(|at| times(at, test))));
     }
-    let (mut left, mut spent) = (reaching.as_slice(), 0.0);
-    while !left.is_empty() && spent < PATIENCE {
-        // The first few notice most; the others share the time that it takes to start a program.
-        let most = if left.len() == reaching.len() { 4 } else { 40 };
-        let (batch, rest) = left.split_at(batch(left, most));
-        left = rest;
+    let (mut remaining, mut spent) = (reaching.as_slice(), 0.0);
+    while !remaining.is_empty() && spent < TEST_BUDGET_SECONDS {
+        // The first few tests catch most mutations. Larger batches share the cost of starting a
+        // process.
+        let max_tests = if remaining.len() == reaching.len() {
+            4
+        } else {
+            40
+        };
+        let (batch, rest) = remaining.split_at(batch(remaining, max_tests));
+        remaining = rest;
         let seconds: f64 = batch.iter().map(|test| test.seconds).sum();
         spent += seconds;
         let on = ("MUTANT", &*mutation.number.to_string());
-        if let Some(by) = noticed(built, batch, on, 10.0 + 5.0 * seconds) {
-            let mut before = before.lock().expect("nobody panics with it");
+        if let Some(by) = first_failure(built, batch, on, 10.0 + 5.0 * seconds) {
+            let mut catches = catches.lock().expect("the lock should not be poisoned");
             for at in near {
-                *before
+                *catches
                     .entry(at.to_owned())
                     .or_default()
                     .entry(by.clone())
@@ -76,7 +88,7 @@ fn hunt(mutation: &Mutation, tests: &[Test], built: &Built, before: &Mutex<Notic
             return true;
         }
     }
-    let tried = reaching.len() - left.len();
+    let tried = reaching.len() - remaining.len();
     println!(
         "{} (line {}, MUTANT={}, {tried} of {} tests)",
         mutation.name,
@@ -87,11 +99,12 @@ fn hunt(mutation: &Mutation, tests: &[Test], built: &Built, before: &Mutex<Notic
     false
 }
 
-/// How many of the first tests run together: of one program, and for a few seconds.
-fn batch(tests: &[&Test], most: usize) -> usize {
+/// Returns how many of the first tests run as one batch, which uses one binary and takes a few
+/// seconds.
+fn batch(tests: &[&Test], max_tests: usize) -> usize {
     let mut seconds = 0.0;
-    let together = tests.iter().take(most).take_while(|test| {
-        let fits = seconds < 4.0 && test.program == tests[0].program;
+    let together = tests.iter().take(max_tests).take_while(|test| {
+        let fits = seconds < 4.0 && test.binary == tests[0].binary;
         seconds += test.seconds;
         fits
     });

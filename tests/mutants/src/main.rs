@@ -1,11 +1,13 @@
-//! Names each change of the code that no quick test notices.
+//! Mutation testing: reports each mutation of the code that no fast test catches.
 //!
-//! `firebreak-mutants FOLDER PART...` changes all files below the parts, such as `src/blast`, and works in the folder.
-//! All changes are compiled into one program at once, each behind a switch of its own, because to compile takes longer
-//! than all the tests that notice a change. Each test then tells which changes it reaches, and only those run where one
-//! is switched on. A change that nobody can notice stands in `explained`, with the reason.
+//! `firebreak-mutants DIR PATH...` mutates all files under the paths, such as `src/blast`, and uses
+//! `DIR` as its working directory. All mutations are compiled into one build, each behind its own
+//! runtime switch, because compiling takes longer than running the tests that catch a mutation.
+//! Each test is first traced to find the mutations that it reaches, and only those tests run when a
+//! mutation is enabled. Mutations that no test can catch are listed in `explained`, with the
+//! reason.
 //!
-//! With `AGAIN` in the environment only those are tried that were not noticed the last time.
+//! If `AGAIN` is set in the environment, only the survivors of the previous run are tried.
 
 mod build;
 mod change;
@@ -23,51 +25,53 @@ use anyhow::{Context, Result, ensure};
 use crate::change::Mutation;
 use crate::explained::Explained;
 
-/// The file that has the names of those that were not noticed, for the next time.
-const UNNOTICED: &str = "unnoticed";
+/// File that lists the surviving mutations, for the next run.
+const SURVIVORS_FILE: &str = "unnoticed";
 
 fn main() -> Result<ExitCode> {
     let mut arguments = std::env::args().skip(1);
-    let folder = arguments.next().map(PathBuf::from);
-    let folder = folder.context("name a folder to work in")?;
+    let dir = arguments.next().map(PathBuf::from);
+    let dir = dir.context("missing argument: working directory")?;
     let parts: Vec<String> = arguments.collect();
     ensure!(
         !parts.is_empty(),
-        "name a part of the code, such as src/blast"
+        "missing argument: path to mutate, such as src/blast"
     );
-    // A test also waits, so that there is one more than processors.
-    let side_by_side = std::thread::available_parallelism()?.get() + 1;
+    // Tests also spend time waiting, so use one more thread than there are CPUs.
+    let threads = std::thread::available_parallelism()?.get() + 1;
     rayon::ThreadPoolBuilder::new()
-        .num_threads(side_by_side)
+        .num_threads(threads)
         .build_global()?;
 
-    let built = build::changed(Path::new("."), &folder, &parts)?;
-    let tests = tests::traced(&built)?;
+    let built = build::build_mutated(Path::new("."), &dir, &parts)?;
+    let tests = tests::trace_all(&built)?;
     let explained = Explained::read(Path::new("tests/mutants/explained"), &parts)?;
-    let meant = meant(&built.mutations, &folder)?;
-    let (known, to_try): (Vec<_>, Vec<_>) = meant.into_iter().partition(|it| explained.has(it));
-    let unnoticed = hunt::unnoticed(&to_try, &tests, &built);
-    let names: Vec<&str> = unnoticed.iter().map(|it| it.name.as_str()).collect();
-    fs::write(folder.join(UNNOTICED), names.join("\n"))?;
+    let selected = selected(&built.mutations, &dir)?;
+    let (known, to_try): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| explained.has(it));
+    let survivors = hunt::survivors(&to_try, &tests, &built);
+    let names: Vec<&str> = survivors.iter().map(|it| it.name.as_str()).collect();
+    fs::write(dir.join(SURVIVORS_FILE), names.join("\n"))?;
 
-    let (noticed, left) = (to_try.len() - unnoticed.len(), unnoticed.len());
+    let (caught, survived) = (to_try.len() - survivors.len(), survivors.len());
     println!(
-        "{noticed} changes are noticed, {} explained, {left} not noticed",
+        "mutations: {caught} caught, {} explained, {survived} survived",
         known.len()
     );
     let outdated = explained.outdated(&built.mutations);
     for name in &outdated {
-        println!("explained, but there is no such change: {name}");
+        println!("outdated entry in tests/mutants/explained: {name}");
     }
-    Ok(ExitCode::from(u8::from(left > 0 || !outdated.is_empty())))
+    Ok(ExitCode::from(u8::from(
+        survived > 0 || !outdated.is_empty(),
+    )))
 }
 
-/// All changes, or those that were not noticed the last time.
-fn meant<'m>(all: &'m [Mutation], folder: &Path) -> Result<Vec<&'m Mutation>> {
+/// Returns all mutations, or only the survivors of the previous run if `AGAIN` is set.
+fn selected<'m>(all: &'m [Mutation], dir: &Path) -> Result<Vec<&'m Mutation>> {
     if std::env::var_os("AGAIN").is_none() {
         return Ok(all.iter().collect());
     }
-    let last = fs::read_to_string(folder.join(UNNOTICED))?;
-    let is_meant = |it: &&Mutation| last.lines().any(|name| name == it.name);
-    Ok(all.iter().filter(is_meant).collect())
+    let last = fs::read_to_string(dir.join(SURVIVORS_FILE))?;
+    let is_selected = |it: &&Mutation| last.lines().any(|name| name == it.name);
+    Ok(all.iter().filter(is_selected).collect())
 }

@@ -1,4 +1,4 @@
-//! What a function could answer instead, by the type of its answer.
+//! Replacement return values for a function, by its return type.
 
 use syn::{GenericArgument, PathArguments, PathSegment, Type};
 
@@ -6,7 +6,8 @@ const NUMBERS: &[&str] = &[
     "u8", "u16", "u32", "u64", "usize", "i8", "i16", "i32", "i64", "isize",
 ];
 
-/// Expressions of a type. Some do not compile, and are left out later: not every type has a default.
+/// Returns expressions of a type. Not every type implements `Default`, so some do not compile and
+/// are left out later.
 pub(crate) fn values(of: &Type) -> Vec<String> {
     match of {
         Type::Tuple(tuple) => {
@@ -38,15 +39,15 @@ pub(crate) fn values(of: &Type) -> Vec<String> {
 fn named(segment: &PathSegment) -> Vec<String> {
     let name = segment.ident.to_string();
     let inner = match &segment.arguments {
-        PathArguments::AngleBracketed(given) => {
-            given.args.iter().find_map(|argument| match argument {
+        PathArguments::AngleBracketed(generics) => {
+            generics.args.iter().find_map(|argument| match argument {
                 GenericArgument::Type(inner) => Some(values(inner)),
                 _ => None,
             })
         }
         _ => None,
     };
-    let each = |around: &dyn Fn(&String) -> String| inner.iter().flatten().map(around).collect();
+    let each = |wrap: &dyn Fn(&String) -> String| inner.iter().flatten().map(wrap).collect();
     match name.as_str() {
         "bool" => owned(&["true", "false"]),
         "String" => owned(&["String::new()", "\"xyzzy\".into()"]),
@@ -55,7 +56,7 @@ fn named(segment: &PathSegment) -> Vec<String> {
         "Result" if inner.is_some() => each(&|it| format!("Ok({it})")),
         "Result" => owned(&["Ok(Default::default())"]),
         "Box" | "Arc" | "Rc" => each(&|it| format!("{name}::new({it})")),
-        // They have no default.
+        // These do not implement `Default`.
         "Self" | "Ordering" => Vec::new(),
         number if NUMBERS.contains(&number) => owned(&["0", "1"]),
         _ => owned(&["Default::default()"]),
