@@ -78,16 +78,17 @@ impl Given {
             given.read_file(name, text);
         }
         for setting in SETTINGS {
-            let (flag, own) = (setting.flag(), setting.variable());
             let standard = STANDARD.iter().filter(|(key, _)| *key == setting.key);
             let standard = standard.map(|(_, name)| (*name).to_owned());
-            for variable in standard.chain([own]) {
+            for variable in standard.chain(setting.spellings().map(|it| it.variable())) {
                 if let Some(text) = (sources.variable)(&variable) {
                     given.put(setting, split(setting, &text), Origin::Variable(variable));
                 }
             }
-            if let Some(text) = sources.flags.get(setting.key) {
-                given.put(setting, split(setting, text), Origin::Flag(flag));
+            for spelling in setting.spellings() {
+                if let Some(text) = sources.flags.get(spelling.key) {
+                    given.put(setting, split(setting, text), Origin::Flag(spelling.flag()));
+                }
             }
         }
         given
@@ -95,6 +96,21 @@ impl Given {
 
     fn put(&mut self, setting: &Setting, texts: Vec<String>, origin: Origin) {
         self.set.insert(setting.key, Set { texts, origin });
+    }
+
+    /// Sets a value from the file, which may have it under two keys. Of those, an empty value is
+    /// ignored, and two different values are an error.
+    fn put_from_file(&mut self, setting: &Setting, texts: Vec<String>, location: String) {
+        let is_empty = |texts: &[String]| texts.iter().all(String::is_empty);
+        let earlier = self.set.get(setting.key);
+        match earlier.filter(|it| it.origin != Origin::Default && !is_empty(&it.texts)) {
+            None => self.put(setting, texts, Origin::File(location)),
+            Some(earlier) if is_empty(&texts) || earlier.texts == texts => {}
+            Some(earlier) => self.problems.push(format!(
+                "{location}: {} is set to another value at {}, expected only one",
+                setting.key, earlier.origin
+            )),
+        }
     }
 
     fn read_file(&mut self, name: &str, text: &str) {
@@ -136,9 +152,10 @@ impl Given {
 
     fn read_key(&mut self, file: &File<'_>, key: &str, value: &Value) {
         let place = file.at(key);
-        if let Some(setting) = SETTINGS.iter().find(|setting| setting.key == key) {
+        let has_key = |setting: &&Setting| setting.spellings().any(|it| it.key == key);
+        if let Some(setting) = SETTINGS.iter().find(has_key) {
             match texts(setting, value) {
-                Some(texts) => self.put(setting, texts, Origin::File(place)),
+                Some(texts) => self.put_from_file(setting, texts, place),
                 None => self
                     .problems
                     .push(refusal(&place, setting, &value.to_string())),

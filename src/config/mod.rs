@@ -160,7 +160,7 @@ impl Config {
             kubeconfig: given.path("kubeconfig"),
             context: given.optional("context"),
             certificates: certificates(&mut given),
-            client_authority: given.path("clientAuthority"),
+            client_authority: given.path("clientCaFile"),
             client_names: given.texts("clientNames"),
             staleness: given.span("staleness"),
             audit: given.span("audit"),
@@ -225,7 +225,7 @@ fn certificates(given: &mut Given) -> Certificates {
 const NEEDS: &[(&str, &str, &str)] = &[
     ("certificates.certificate", "certificates.mode", "Files"),
     ("certificates.key", "certificates.mode", "Files"),
-    ("clientNames", "clientAuthority", ""),
+    ("clientNames", "clientCaFile", ""),
     ("context", "kubeconfig", ""),
 ];
 
@@ -278,6 +278,9 @@ pub fn effective(sources: &Sources<'_>) -> String {
             | Accepts::Word(_) => serde_json::json!(set.texts.first()).to_string(),
         };
         let _ = writeln!(page, "{indent}{name}: {value} # {}", set.origin);
+        for alias in setting.spellings().filter(|it| it.key != setting.key) {
+            let _ = writeln!(page, "{}: {value} # deprecated alias of {name}", alias.key);
+        }
     }
     page
 }

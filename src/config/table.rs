@@ -50,6 +50,13 @@ impl Setting {
         format!("FIREBREAK_{}", self.spelled('_').to_uppercase())
     }
 
+    /// Returns this setting under each key that is accepted for it, deprecated keys first.
+    pub fn spellings(&self) -> impl Iterator<Item = Self> {
+        let aliases = ALIASES.iter().filter(|(key, _)| *key == self.key);
+        let aliases = aliases.map(|(_, key)| Self { key, ..*self });
+        aliases.chain([*self])
+    }
+
     /// Returns the key in lower case, with its words joined by `separator`.
     fn spelled(&self, between: char) -> String {
         let mut spelled = String::new();
@@ -102,6 +109,9 @@ const SHORTEST_STALENESS: u64 = 10;
 
 /// Standard environment variables, by setting key. The `FIREBREAK_*` variables take precedence.
 pub(super) const STANDARD: &[(&str, &str)] = &[("traces.endpoint", "OTEL_EXPORTER_OTLP_ENDPOINT")];
+
+/// Deprecated keys that are still accepted, by setting key.
+const ALIASES: &[(&str, &str)] = &[("clientCaFile", "clientAuthority")];
 
 /// All settings, in display order.
 pub const SETTINGS: &[Setting] = &[
@@ -172,7 +182,7 @@ pub const SETTINGS: &[Setting] = &[
         "Path of the PEM private key, in mode `Files`. Reloaded on change.",
     ),
     setting(
-        "clientAuthority",
+        "clientCaFile",
         Accepts::Path,
         "",
         "Path of a PEM CA bundle. If set, clients must present a certificate signed by one of these CAs. If unset, clients are not authenticated.",
@@ -264,7 +274,7 @@ mod tests {
     #[test]
     fn a_key_is_spelled_as_a_flag_and_as_a_variable() {
         let named = |key: &str| SETTINGS.iter().find(|it| it.key == key).unwrap();
-        assert_eq!(named("clientAuthority").flag(), "client-authority");
+        assert_eq!(named("clientCaFile").flag(), "client-ca-file");
         assert_eq!(named("certificates.mode").flag(), "certificates-mode");
         let variable = named("certificates.mode").variable();
         assert_eq!(variable, "FIREBREAK_CERTIFICATES_MODE");

@@ -103,7 +103,7 @@ impl Live {
     /// Returns the error in `client_ca`.
     pub fn ask(&self, callers: Result<Callers, Unusable>) -> Result<(), Unusable> {
         self.change(|parts| {
-            let trouble = |error: &Unusable| format!("clientAuthority: {error}");
+            let trouble = |error: &Unusable| format!("clientCaFile: {error}");
             parts.troubles[1] = callers.as_ref().err().map(trouble);
             parts.asked = Asked::By(callers?);
             Ok(())

@@ -51,6 +51,32 @@ fn a_flag_goes_before_a_variable_and_that_before_the_file() {
 }
 
 #[test]
+fn client_ca_file_is_accepted_under_both_names() {
+    let path = |config: Result<Config, _>| config.unwrap().client_authority.unwrap();
+    for file in [
+        "clientCaFile: ca.pem",
+        "clientAuthority: ca.pem",
+        "clientCaFile: ca.pem\nclientAuthority: ca.pem",
+        "clientCaFile: ca.pem\nclientAuthority: ''",
+        "clientCaFile: ''\nclientAuthority: ca.pem",
+    ] {
+        assert_eq!(path(read(file, &[], &[])), *"ca.pem", "{file}");
+    }
+    for variable in ["FIREBREAK_CLIENT_CA_FILE", "FIREBREAK_CLIENT_AUTHORITY"] {
+        assert_eq!(path(read("", &[(variable, "ca.pem")], &[])), *"ca.pem");
+    }
+    for flag in ["--client-ca-file", "--client-authority"] {
+        let printed = Folder::with(&[]).run(&["serve", "--print-config", flag, "ca.pem"]);
+        assert_eq!(path(read(&printed.out, &[], &[])), *"ca.pem", "{flag}");
+    }
+    let error = refused("clientCaFile: a.pem\nclientAuthority: b.pem");
+    assert!(
+        error.contains("clientCaFile is set to another value"),
+        "{error}"
+    );
+}
+
+#[test]
 fn without_settings_it_makes_its_own_certificate_in_its_namespace() {
     let config = read("", &[], &[]).unwrap();
     assert_eq!(config.listen.port(), 9443);
@@ -227,7 +253,18 @@ fn the_page_of_settings_is_current() {
     let (before, _) = page
         .split_once("\n| key | ")
         .expect("the page should contain the settings table");
-    let rows: Vec<String> = SETTINGS.iter().map(row).collect();
+    let aliases = SETTINGS.iter().flat_map(|setting| {
+        let aliases = setting.spellings().filter(|it| it.key != setting.key);
+        aliases.map(|it| {
+            let (flag, variable) = (it.flag(), it.variable());
+            let meaning = format!("Deprecated alias of `{}`.", setting.key);
+            format!(
+                "| `{}` | `--{flag}` | `{variable}` | | | {meaning} |",
+                it.key
+            )
+        })
+    });
+    let rows: Vec<String> = SETTINGS.iter().map(row).chain(aliases).collect();
     let table = format!(
         "| key | flag | variable | accepts | default | meaning |\n|---|---|---|---|---|---|\n{}\n",
         rows.join("\n")

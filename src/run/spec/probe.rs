@@ -1,6 +1,6 @@
 //! Spec of probes and circuit breakers.
 
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
 use super::sanctioned::TargetsWord;
@@ -57,6 +57,7 @@ pub struct ProbeSpec {
 /// An HTTP GET request that must succeed.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(transform = add_ca_secret)]
 pub struct HttpSpec {
     /// URL to request, with scheme `http` or `https`.
     #[schemars(length(min = 1, max = 2048))]
@@ -71,9 +72,18 @@ pub struct HttpSpec {
     pub contains: Option<String>,
     /// Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
     /// Defaults to the public CAs.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default, alias = "caSecret", skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub authority_secret: Option<String>,
+}
+
+/// Adds the alias `caSecret` to the schema, and marks `authoritySecret` as deprecated.
+fn add_ca_secret(schema: &mut Schema) {
+    let Some(properties) = schema.get_mut("properties") else {
+        return;
+    };
+    properties["caSecret"] = properties["authoritySecret"].clone();
+    properties["authoritySecret"]["description"] = "Deprecated alias of `caSecret`.".into();
 }
 
 /// A TCP connection that must be accepted.

@@ -155,8 +155,9 @@ async fn a_page_over_tls_is_trusted_by_the_authority_that_is_named() {
     let asked = Asked::new(&api, &[probe("http", json!({"url": site.url}))]);
     asked.seen(ResultWord::Bad, "certificate").await;
 
-    let spec = json!({"url": site.url, "authoritySecret": "authority"});
-    let asked = Asked::new(&api, &[probe("http", spec.clone())]);
+    let spec = json!({"url": site.url, "caSecret": "authority"});
+    let deprecated = json!({"url": site.url, "authoritySecret": "authority"});
+    let asked = Asked::new(&api, &[probe("http", deprecated)]);
     asked
         .seen(
             ResultWord::Bad,
