@@ -22,28 +22,28 @@ spec:
     - name: change-named
       expression: variables.change.matches('^CHG-[0-9]+$')
       messageExpression: |-
-        'the annotation firebreak.dev/change names no change: ' +
-        (variables.change == '' ? 'there is none' : '"' + variables.change + '"') + ', expected one such as "CHG-4711"'
+        'the annotation firebreak.dev/change is ' +
+        (variables.change == '' ? 'missing' : '"' + variables.change + '"') + ', expected one such as "CHG-4711"'
       reason: ChangeMissing
     - name: victims-have-an-owner
       expression: blast.groups.all(group, group.namespaceLabels[?'team'].orValue('') != '')
       messageExpression: |-
-        'nobody can be asked: no label team on namespace ' +
+        'no owner: the label team is missing on namespace ' +
         blast.groups.filter(group, group.namespaceLabels[?'team'].orValue('') == '').map(group, group.namespace).distinct().join(', ')
       reason: OwnerMissing
     - name: own-team-only
       expression: |-
         variables.team == 'sre' ||
         blast.groups.all(group, group.namespaceLabels[?'team'].orValue('') == variables.team)
-      messageExpression: "'team \"' + variables.team + '\" experiments on what is another team\\'s; only team sre may'"
+      messageExpression: "'team \"' + variables.team + '\" targets workloads of another team; only team sre may do that'"
       reason: ForeignTeam
     - name: namespaces-named
       expression: experiment.targets.all(target, target.of != 'Pods' || has(target.namespaces))
-      message: it selects pods in every namespace, or in namespaces by label; name them
+      message: the experiment selects pods in all namespaces, or by namespace label; list the namespaces
       reason: NamespacesNotNamed
     - name: one-zone
       expression: blast.zones.size() <= 1
-      messageExpression: "'it can reach ' + string(blast.zones.size()) + ' zones at once'"
+      messageExpression: "'the experiment can affect ' + string(blast.zones.size()) + ' zones at once'"
       reason: ZonesTooMany
     - name: nobody-declined
       expression: |-
@@ -60,11 +60,11 @@ spec:
       reason: AlreadyDegraded
     - name: time-to-stop
       expression: experiment.faults.all(fault, fault.intensity.grace != duration('0s') || fault.action != 'PodKill')
-      message: a pod that is killed without a grace period is no drill of its shutdown; set gracePeriod
+      message: killing a pod without a grace period does not test its shutdown; set gracePeriod
       reason: GraceMissing
     - name: runs-apart
       expression: experiment.schedule == null || experiment.schedule.shortestGap >= duration('1h')
-      messageExpression: "'it runs again after ' + string(experiment.schedule.shortestGap) + ', before anybody has seen whether it recovered'"
+      messageExpression: "'the experiment repeats after ' + string(experiment.schedule.shortestGap) + ', too soon to verify recovery'"
       reason: RunsTooOften
     - name: account-known
       expression: variables.account in ['', 'litmus-admin', 'chaos-runner']
