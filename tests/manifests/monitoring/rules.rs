@@ -18,7 +18,7 @@ const TRIED: &str = "tests/manifests/monitoring/rules.test.yaml";
 const PAGES: &str = "docs/runbook/";
 
 /// Required headings of every runbook.
-const HEADINGS: [&str; 4] = ["## What it means", "## Look", "## Do", "## Harmless when"];
+const HEADINGS: [&str; 4] = ["## Meaning", "## Diagnosis", "## Mitigation", "## Harmless when"];
 
 fn alerts() -> BTreeSet<String> {
     let rules = rules_of(RULES);
