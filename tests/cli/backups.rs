@@ -1,5 +1,5 @@
-//! Backups at the terminal: what databases get as a diff, what is said of those without, and what is
-//! offered to those that are there.
+//! Backups in the CLI: the diff of injected defaults, the notice for databases without backups, and
+//! the changes that `plan --backup` proposes for existing databases.
 
 use std::fs;
 use std::process::Stdio;
@@ -20,7 +20,7 @@ spec:
   pxc: {size: 3, image: percona/percona-xtradb-cluster:8.4.7-7.1}
 ";
 
-/// A folder with this database, the definitions of the examples and the defaults that we ship.
+/// Creates a directory with this database, the example CRDs and the shipped BackupDefaults.
 fn folder(database: &str) -> Folder {
     let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
     Folder::with(&[
@@ -66,23 +66,23 @@ fn a_diff_shows_what_is_added_and_why_nothing_is() {
     let file = "examples/databases/percona-xtradb.yaml:4";
     let expected = [
         &*format!(
-            "{file}: PerconaXtraDBCluster databases/orders gets backups of BackupDefaults default\n"
+            "{file}: PerconaXtraDBCluster databases/orders gets backups from BackupDefaults default\n"
         ),
-        "  warning: spec.backup.image: added, because the operator refuses a cluster without it\n",
-        "  assumed: secret databases/percona-backup-minio-credentials is there\n",
+        "  warning: spec.backup.image: added, because the operator rejects a cluster without it\n",
+        "  assumed: Secret databases/percona-backup-minio-credentials exists\n",
         &*format!("--- {file}\n+++ with BackupDefaults default\n@@ -1,9 +1,55 @@\n"),
         "+  backup:\n+    allowParallel: false\n",
         "+++ ScheduledBackup databases/accounts-fb-daily\n",
         "+++ PhysicalBackup databases/invoices-fb-weekly\n",
-        "PerconaServerMySQL databases/scratch is left as it is: it asks to be left alone\n",
-        "PerconaXtraDBCluster databases/archive is left as it is: it has all that could be added\n",
+        "PerconaServerMySQL databases/scratch is unchanged: the database has opted out of backup defaults\n",
+        "PerconaXtraDBCluster databases/archive is unchanged: there is nothing to add\n",
     ];
     assert_ends(&ended, 0, &expected);
     let removed = ended
         .out
         .lines()
         .find(|it| it.starts_with('-') && !it.starts_with("---"));
-    assert_eq!(removed, None, "only ever added to");
+    assert_eq!(removed, None, "the diff must not remove lines");
 }
 
 #[test]
@@ -111,9 +111,9 @@ fn without_a_definition_nothing_is_added_and_what_is_missing_is_said() {
         "-o",
         "diff",
     ]);
-    let said = "is left as it is: the schema of PerconaXtraDBCluster cannot be read; no backups are added; \
-                the schema of PerconaXtraDBCluster is not here: give the CustomResourceDefinition of \
-                pxc.percona.com too\n";
+    let said = "is unchanged: the CRD schema of PerconaXtraDBCluster is unavailable; no backups are added; \
+     the schema of PerconaXtraDBCluster is unknown: include the CRD from pxc.percona.com in \
+     the inputs\n";
     assert_ends(&ended, 0, &[said]);
     assert!(!ended.out.contains("+++"), "{}", ended.told());
 }
@@ -126,7 +126,7 @@ fn what_the_manifests_tell_of_a_secret_counts() {
         0,
         &[
             "+  backup:\n",
-            "  assumed: secret shop/percona-backup-minio-credentials is there\n",
+            "  assumed: Secret shop/percona-backup-minio-credentials exists\n",
         ],
     );
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: percona-backup-minio-credentials, namespace: shop}\n\
@@ -138,7 +138,7 @@ fn what_the_manifests_tell_of_a_secret_counts() {
         &ended,
         0,
         &[
-            "secret shop/percona-backup-minio-credentials has no key AWS_SECRET_ACCESS_KEY; no backups are added\n",
+            "Secret shop/percona-backup-minio-credentials has no key AWS_SECRET_ACCESS_KEY; no backups are added\n",
         ],
     );
     assert!(!ended.told().contains("hunter2"), "{}", ended.told());
@@ -149,11 +149,10 @@ fn a_database_without_backups_is_a_notice_and_denies_nothing() {
     let folder = folder(CLUSTER);
     let ended = folder.run(&["check", "database.yaml"]);
     let said = "database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; \
-                no BackupDefaults apply to it\n";
+     no BackupDefaults apply to this database\n";
     assert_ends(&ended, 0, &[said]);
     let ended = folder.run(&DIFF[..6]);
-    let said =
-        "has no backups: spec.backup is missing; BackupDefaults default would give it some\n";
+    let said = "has no backups: spec.backup is missing; BackupDefaults default would add them\n";
     assert_ends(&ended, 0, &[said]);
     let report = folder.run(&[&DIFF[..6], &["-o", "json"]].concat()).json();
     let expected = json!([{
@@ -169,13 +168,13 @@ fn a_database_without_backups_is_a_notice_and_denies_nothing() {
 fn whoever_wants_no_backups_is_promised_none() {
     let folder = folder(&format!("{CLUSTER}  backup: {{schedule: []}}\n"));
     let ended = folder.run(&DIFF[..6]);
-    let said = "PerconaXtraDBCluster shop/orders has no backups: spec.backup.schedule has no entry; \
-                what would be added makes none\n";
+    let said = "PerconaXtraDBCluster shop/orders has no backups: spec.backup.schedule has no entry; the \
+     added settings would not take any backups\n";
     assert_ends(&ended, 0, &[said]);
     let report = folder.run(&[&DIFF[..6], &["-o", "json"]].concat()).json();
     assert_eq!(report["unprotected"][0]["defaults"], Value::Null);
-    let said = "PerconaXtraDBCluster shop/orders gets no backups by what BackupDefaults default adds: \
-                spec.backup.schedule has no entry\n";
+    let said = "PerconaXtraDBCluster shop/orders still has no backups with BackupDefaults default: \
+     spec.backup.schedule has no entry\n";
     assert_ends(&folder.run(&DIFF), 0, &[said, "+    image: "]);
 }
 
@@ -186,7 +185,7 @@ fn defaults_that_cannot_be_used_end_with_what_is_wrong() {
     folder.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
     let ended = folder.run(&DIFF);
     assert_eq!(ended.code, Some(2), "{}", ended.told());
-    let said = "backup defaults are refused:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
+    let said = "invalid BackupDefaults:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
     assert!(ended.err.contains(said), "{}", ended.told());
 }
 
@@ -206,10 +205,10 @@ fn an_offer_reads_like_this() {
     let ended = folder(&clusters).run(&OFFER);
     let expected = "\
 database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing
-  BackupDefaults default would give it these; its operator does not restart it for that
-  warning: spec.backup.image: added, because the operator refuses a cluster without it
-  warning: spec.backup.schedule: keep in place of retention, which this release does not heed
-  assumed: secret shop/percona-backup-minio-credentials is there
+  BackupDefaults default would add the following; its operator will not restart it
+  warning: spec.backup.image: added, because the operator rejects a cluster without it
+  warning: spec.backup.schedule: using keep, because this release does not support retention
+  assumed: Secret shop/percona-backup-minio-credentials exists
 
     metadata:
       annotations:
@@ -221,14 +220,14 @@ database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is
     assert_ends(
         &ended,
         0,
-        &[expected, "\n1 read: 1 could be given backups\n"],
+        &[expected, "\n1 read: 1 can have backups added\n"],
     );
     let command = "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '{\"metadata\"";
     assert_ends(&ended, 0, &[command]);
     assert_eq!(ended.out, folder(&clusters).run(&OFFER).out);
 }
 
-/// Merges as a merge patch does.
+/// Applies a JSON merge patch.
 fn merge(into: &mut Value, patch: &Value) {
     let Some(patch) = patch.as_object() else {
         *into = patch.clone();
@@ -290,9 +289,10 @@ fn an_offer_says_what_restarts_and_what_is_for_new_databases_alone() {
         "--policy",
         "policies",
     ]);
-    let restarts = "its operator RESTARTS it for that: choose the hour\n";
-    let new = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no entry\n  \
-               nothing is offered: its operator takes backups only with a new database\n";
+    let restarts = "its operator will RESTART it, so choose a suitable time\n";
+    let new = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no \
+     entry\n  no changes proposed: backups can only be injected when a database of this kind is \
+     created\n";
     assert_ends(
         &ended,
         0,
@@ -302,7 +302,7 @@ fn an_offer_says_what_restarts_and_what_is_for_new_databases_alone() {
             "\nkubectl create --filename - <<'EOF'\napiVersion: k8s.mariadb.com/v1alpha1\n",
         ],
     );
-    let counts = "11 read: 8 could be given backups, 1 have them, 2 are left as they are\n";
+    let counts = "11 read: 8 can have backups added, 1 already backed up, 2 left unchanged\n";
     assert_ends(&ended, 0, &[counts]);
 }
 
@@ -344,12 +344,12 @@ fn a_shell_reads_the_command_as_it_is_meant() {
 #[test]
 fn the_demo_shows_one_database_leaving_with_its_backups() {
     let ended = examples(&["demo"]);
-    let said = "examples/databases/percona-xtradb.yaml:4: PerconaXtraDBCluster databases/orders gets backups of BackupDefaults default\n";
+    let said = "examples/databases/percona-xtradb.yaml:4: PerconaXtraDBCluster databases/orders gets backups from BackupDefaults default\n";
     assert_ends(
         &ended,
         0,
         &[
-            "/mutate answers over HTTPS",
+            "response of /mutate over HTTPS",
             said,
             "+  backup:\n",
             "+    image: ",

@@ -1,4 +1,4 @@
-//! The command line keeps its promises: what it prints, and how it ends.
+//! Output and exit codes of the command line.
 
 use std::fmt::Write as _;
 use std::process::Stdio;
@@ -15,21 +15,21 @@ fn a_denial_reads_like_this() {
     let ended = Folder::with(&[("chart.yaml", &chart)]).run(&["check", "chart.yaml"]);
     let expected = "\
 chart.yaml:25: PodChaos payments/kill-half is denied
-  it may hit 6 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed-percent, value \"60\")
+  it can hit 6 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed-percent, value \"60\")
     for example ledger-0, ledger-1, ledger-2, ledger-3, ledger-4 and 1 more
 
-  BudgetExceeded    policy production, limit respectBudgets: 6 is over the 2 that \
-PodDisruptionBudget ledger permits in namespace payments
-                    at spec.value; 20 or less would be allowed
-  MaxShareExceeded  policy production, limit maxSharePercent: 60 is over 25: 6 of 10 pods of \
-StatefulSet payments/ledger
-                    at spec.value; 20 or less would be allowed
+  BudgetExceeded    policy production, limit respectBudgets: disrupting 6 pods exceeds the limit \
+of 2 set by PodDisruptionBudget payments/ledger
+                    at spec.value: reduce the value to 20 or less
+  MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger \
+(6 of 10 pods) exceeds the limit of 25%
+                    at spec.value: reduce the value to 20 or less
 
-  it would be allowed with spec.value: \"20\"
+  the request would be allowed with spec.value: \"20\"
 
-  warning: pods were assumed from manifests, all of them healthy
+  warning: pods were inferred from manifests and assumed to be healthy
 
-policies: production (found in the world)
+policies: production (from the cluster)
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 3 read: 1 denied, 0 with warnings, 0 allowed, 2 not judged
 ";
@@ -43,7 +43,7 @@ fn every_kind_that_is_read_is_told() {
     let ended = shop.run(&["kinds"]);
     for (group, kind) in firebreak::fault::kinds() {
         let (kind, group) = match (kind, group) {
-            ("*", group) => ("every other kind", format!("{group}: refused")),
+            ("*", group) => ("every other kind", format!("{group}: denied")),
             (kind, "") => (kind, "(core)".to_owned()),
             (kind, group) => (kind, group.to_owned()),
         };
@@ -142,7 +142,10 @@ fn wrong_usage_ends_with_2() {
             "invalid value 'noon' for '--now",
         ),
         (&["plan", "one.yaml", "--policy", "world"], "--backup"),
-        (&["demo", "--listen", "nowhere"], "cannot listen on nowhere"),
+        (
+            &["demo", "--listen", "nowhere"],
+            "failed to listen on nowhere",
+        ),
     ];
     for (arguments, expected) in cases {
         assert_ends(&shop.run(arguments), 2, &[expected]);
@@ -170,23 +173,23 @@ fn what_cannot_be_read_ends_with_2_and_says_where() {
         (&["plan", "bad.json"], "bad.json:2:15: "),
         (
             &["check", "none.yaml"],
-            "none.yaml: no objects, expected at least one",
+            "none.yaml: no objects found, expected at least one",
         ),
         (
             &["check", "one.yaml", "--world", "bad.yaml"],
-            "the world cannot be read: bad.yaml:4:5: ",
+            "failed to read world: bad.yaml:4:5: ",
         ),
         (
             &["plan", "one.yaml", "--world", "away"],
-            "the world cannot be read: away: No such file",
+            "failed to read world: away: No such file",
         ),
         (
             &["check", "one.yaml", "--policy", "bad.yaml"],
-            "a policy cannot be read: bad.yaml:4:5: ",
+            "failed to read policy: bad.yaml:4:5: ",
         ),
         (
             &["check", "one.yaml", "--policy", "away"],
-            "a policy cannot be read: away: No such file",
+            "failed to read policy: away: No such file",
         ),
         (
             &["check", "one.yaml", "--policy", "wrong.yaml"],
@@ -194,7 +197,7 @@ fn what_cannot_be_read_ends_with_2_and_says_where() {
         ),
         (
             &["check", "one.yaml", "--policy", "rule.yaml"],
-            "spec.rules[0].expression: rule \"a\", line 1, column 1: there is no variable `x`",
+            "spec.rules[0].expression: rule \"a\", line 1, column 1: undeclared variable `x`",
         ),
         (
             &["check", "one.yaml", "--policy", "half.yaml"],
@@ -246,7 +249,10 @@ fn what_can_be_read_is_judged_beside_what_cannot() {
 fn output_is_colourful_on_a_terminal_only() {
     let shop = shop();
     let arguments = ["check", "half.yaml", "world"];
-    assert!(!shop.run(&arguments).out.contains('\u{1b}'), "a pipe");
+    assert!(
+        !shop.run(&arguments).out.contains('\u{1b}'),
+        "output to a pipe must not be colored"
+    );
     let forced = |variables: &[(&str, &str)]| {
         let mut command = program(&["check", "examples/pake/cpu-100.yaml"]);
         command
@@ -274,8 +280,8 @@ fn output_is_colourful_on_a_terminal_only() {
         return;
     };
     let red = |output| Ended::from(output).out.contains("\u{1b}[31m");
-    assert!(red(coloured), "a terminal");
-    assert!(!red(plain), "NO_COLOR on a terminal");
+    assert!(red(coloured), "output to a terminal must be colored");
+    assert!(!red(plain), "NO_COLOR must disable color on a terminal");
 }
 
 #[test]
@@ -385,13 +391,16 @@ fn an_expression_is_tried_by_hand() {
         &["true"],
     );
     let unknown = [
-        ("blast.hits", "blast is not known: no world is given"),
+        (
+            "blast.hits",
+            "blast is unavailable: no cluster state was given",
+        ),
         (
             "namespaceObject",
-            "namespaceObject is not known: no world is given",
+            "namespaceObject is unavailable: no cluster state was given",
         ),
-        ("object.spec.none", "there is no `none`"),
-        ("blst", "there is no variable `blst`; did you mean `blast`?"),
+        ("object.spec.none", "no such key `none`"),
+        ("blst", "undeclared variable `blst`; did you mean `blast`?"),
     ];
     for (expression, expected) in unknown {
         assert_ends(&eval(expression, &[]), 2, &[expected]);

@@ -1,12 +1,13 @@
-//! What the command line judges, with which policies, and what it says of the rest.
+//! Which inputs the command line judges, which policies it uses, and how it reports the other
+//! inputs.
 
 use serde_json::{Value, json};
 
 use crate::support::shop::{LEDGER, POLICY, assert_ends, failure, half, one, shop};
 use crate::support::source::source;
 
-const SHIPPED: &str = "policies: default, default-databases, default-system \
-                       (shipped with firebreak, since none was given)\n";
+const SHIPPED: &str = "policies: default, default-databases, default-system (built-in default, because none was \
+ given)\n";
 
 #[test]
 fn every_way_to_hand_over_an_object_is_read() {
@@ -56,7 +57,7 @@ fn every_way_to_hand_over_an_object_is_read() {
     assert_ends(&ended, 1, &["-:1: PodChaos payments/kill-half is denied"]);
 }
 
-/// The review of an update that makes `kill-half` of `kill-one`.
+/// Returns an AdmissionReview that updates the spec of `kill-one` to that of `kill-half`.
 fn review() -> String {
     let indented = |text: &str| text.replace('\n', "\n    ");
     format!(
@@ -103,8 +104,8 @@ fn nothing_is_left_aside_in_silence() {
         "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n",
     );
     let expected = [
-        "chart/values.yaml:1: no Kubernetes object, left aside",
-        "1 no object",
+        "chart/values.yaml:1: skipped, not a Kubernetes object",
+        "1 skipped",
         "no chaos object: PodDisruptionBudget 1, Secret 1, StatefulSet 1",
     ];
     for verb in ["check", "plan"] {
@@ -124,7 +125,7 @@ fn nothing_is_left_aside_in_silence() {
 fn what_is_named_and_lies_in_the_world_does_not_pass_for_judged() {
     let shop = shop();
     shop.add("world/chaos/half.yaml", &half());
-    let said = "a part of --world, where nothing is judged";
+    let said = "path is inside --world, whose objects are not judged";
     for verb in ["check", "plan", "audit"] {
         for (path, world) in [
             ("world/chaos/half.yaml", "world"),
@@ -142,9 +143,9 @@ fn what_is_named_and_lies_in_the_world_does_not_pass_for_judged() {
     shop.add("around/world/half.yaml", &half());
     for verb in ["check", "plan", "audit"] {
         let ended = shop.run(&[verb, "around", "--world", "around/world"]);
-        assert_ends(&ended, 2, &["around: nothing in it but --world"]);
+        assert_ends(&ended, 2, &["around: directory contains only --world"]);
     }
-    // Whoever names more than the world means the rest of it.
+    // If a directory contains more than the world, the rest of it is judged.
     let ended = crate::support::shop::shop().run(&["check", ".", "--world", "world"]);
     assert_ends(&ended, 1, &["2 read: 1 denied"]);
 }
@@ -163,7 +164,8 @@ fn a_world_is_a_list_as_long_as_the_cluster_is_large() {
     shop.add("world/pods.json", &list.to_string());
     let ended = shop.run(&["plan", "half.yaml", "--world", "world"]);
     assert_ends(&ended, 0, &["payments/ledger-3", "1 measured"]);
-    // What is too long to be judged is none the less believed, also where it is found beside what is judged.
+    // A world file that is too large to be judged is still used as the world, even if it is inside
+    // an input directory.
     assert_ends(&shop.run(&["check", ".", "--world", "world"]), 1, &[]);
 }
 
@@ -171,12 +173,12 @@ fn a_world_is_a_list_as_long_as_the_cluster_is_large() {
 fn a_world_that_names_no_pod_has_those_of_its_workloads() {
     let shop = shop();
     let check = || shop.run(&["check", "half.yaml", "--world", "world"]);
-    let assumed = "pods were assumed from manifests, all of them healthy";
-    assert_ends(&check(), 1, &["it may hit 6 of 10 pods", assumed]);
-    // Who lists pods lists all of them.
+    let assumed = "pods were inferred from manifests and assumed to be healthy";
+    assert_ends(&check(), 1, &["it can hit 6 of 10 pods", assumed]);
+    // If the world contains any Pod, its list of Pods is taken to be complete.
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\n";
     shop.add("world/pods.yaml", pod);
-    assert_ends(&check(), 0, &["it matches no pod now"]);
+    assert_ends(&check(), 0, &["it matches no pods now"]);
 }
 
 #[test]
@@ -206,7 +208,7 @@ fn the_policies_are_those_given_else_those_of_the_world_else_the_shipped_ones() 
     let given = shop.run(&["check", "one.yaml", "world", "--policy", "mild.yaml"]);
     assert_ends(&given, 0, &["policies: mild (given)\n"]);
     let found = shop.run(&["check", "one.yaml", "world"]);
-    assert_ends(&found, 0, &["policies: production (found in the world)\n"]);
+    assert_ends(&found, 0, &["policies: production (from the cluster)\n"]);
     let shipped = shop.run(&["check", "one.yaml", "bare"]);
     assert_ends(&shipped, 0, &[SHIPPED]);
     let json = shop
@@ -297,7 +299,7 @@ fn the_shipped_policies_are_the_file_of_the_project() {
         by_name.out.replace("(given)", ""),
         by_default
             .out
-            .replace("(shipped with firebreak, since none was given)", "")
+            .replace("(built-in default, because none was given)", "")
     );
 }
 
@@ -340,7 +342,7 @@ fn a_policy_of_a_kind_that_nobody_knows_is_refused() {
     let policy = POLICY.replace("BlastRadiusPolicy", "BlastRadiusPolcy");
     shop.add("policies/a.yaml", &policy);
     shop.add("policies/b.yaml", &POLICY.replace("25", "100"));
-    let said = "production: a kind that is not known, expected BackupDefaults, BlastRadiusPolicy, Exemption";
+    let said = "production: unknown kind, expected BackupDefaults, BlastRadiusPolicy, Exemption";
     let given = ["check", "half.yaml", "world", "--policy", "policies"];
     assert_ends(&shop.run(&given), 2, &[said]);
     assert_ends(&shop.run(&["check", "half.yaml", "policies"]), 2, &[said]);
@@ -351,17 +353,17 @@ fn a_policy_that_cannot_be_used_is_refused_though_another_one_is_in_force() {
     let shop = shop();
     shop.add("mild.yaml", &POLICY.replace("25", "100"));
     let check = || shop.run(&["check", "one.yaml", "policies", "--policy", "mild.yaml"]);
-    // Each for a cluster of its own, with the same name.
+    // Two policies may have the same name, since each may be for a different cluster.
     shop.add("policies/a.yaml", POLICY);
     shop.add("policies/b.yaml", &POLICY.replace("25", "50"));
     assert_ends(&check(), 0, &["1 allowed"]);
     shop.add("policies/b.yaml", &POLICY.replace("25", "250"));
-    let refused = ["a policy is refused", "spec.limits.maxSharePercent"];
+    let refused = ["invalid policy", "spec.limits.maxSharePercent"];
     assert_ends(&check(), 2, &refused);
     let defaults = "apiVersion: firebreak.dev/v1alpha1\nkind: BackupDefaults\nmetadata: {name: a}\n\
                     spec: {schedules: [{schedule: never}]}\n";
     shop.add("policies/b.yaml", defaults);
-    assert_ends(&check(), 2, &["backup defaults are refused"]);
+    assert_ends(&check(), 2, &["invalid BackupDefaults"]);
 }
 
 #[test]
@@ -398,14 +400,14 @@ fn what_is_live_already_is_not_counted_beside_itself() {
 #[test]
 fn that_nobody_would_be_hit_is_doubted_where_no_cluster_was_given() {
     let shop = shop();
-    let (nobody, doubt) = ("it matches no pod now", "warning: no cluster was given");
+    let (nobody, doubt) = ("it matches no pods now", "warning: no cluster was given");
     assert_ends(&shop.run(&["check", "one.yaml"]), 0, &[nobody, doubt]);
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\n";
     shop.add("other/pod.yaml", pod);
     for (call, said) in [
         (
             &["check", "one.yaml", "world"][..],
-            "it may hit 1 of 10 pods",
+            "it can hit 1 of 10 pods",
         ),
         (&["check", "one.yaml", "--world", "other"][..], nobody),
     ] {

@@ -1,5 +1,5 @@
-//! The command line on a live cluster: it says what it says of a recorded one, with the rights of
-//! whoever calls, and it reads alone.
+//! The command line against a live cluster: it gives the same verdicts as for a snapshot, uses the
+//! caller's RBAC permissions, and only reads.
 
 use std::process::Stdio;
 
@@ -14,7 +14,7 @@ use crate::support::command::{Ended, Folder, program};
 use crate::support::shop::{assert_ends, failure, half, one};
 use crate::support::source::root;
 
-/// A cluster that answers on a socket, and how to get there.
+/// A fake API server that listens on a socket, and a directory with its kubeconfig.
 struct Reached {
     fake: Fake,
     folder: Folder,
@@ -37,7 +37,7 @@ impl Reached {
         std::fs::read_to_string(self.folder.path().join("kubeconfig")).unwrap()
     }
 
-    /// What is said of every example, but for the world itself.
+    /// Returns the JSON report for every example directory except `world`.
     fn verdicts(&self, cluster: &[&str]) -> Value {
         let mut command = program(&["check", "--format=json", "--now", examples::NOW]);
         let paths = std::fs::read_dir(root().join("examples")).unwrap();
@@ -62,7 +62,7 @@ fn recorded() -> String {
     root().join("examples/world").display().to_string()
 }
 
-/// Ten pods of a StatefulSet, and a policy.
+/// Returns a StatefulSet with ten pods, and a policy.
 fn ledger() -> Vec<Object> {
     let pod = |number: usize| {
         json!({"apiVersion": "v1", "kind": "Pod",
@@ -154,7 +154,8 @@ async fn a_snapshot_has_nothing_that_no_decision_needs_and_takes_no_place_of_oth
     }
     reached.folder.add("taken/old.yaml", "");
     let refused = reached.run(&["snapshot", "-o", "taken"]);
-    let expected = "\"taken/old.yaml\" is there already, expected a folder without manifests";
+    let expected =
+        "\"taken/old.yaml\" already exists: --output must be a directory without manifests";
     assert_ends(&refused, 2, &[expected]);
 }
 
@@ -175,7 +176,7 @@ async fn a_snapshot_is_whole_also_where_nobody_reads_what_is_told_of_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn policies_are_those_of_the_cluster_unless_others_are_given() {
     let reached = reached(&ledger()).await;
-    let found = "policies: production (found in the world)";
+    let found = "policies: production (from the cluster)";
     assert_ends(
         &reached.run(&["check", "half.yaml"]),
         1,
@@ -204,12 +205,12 @@ async fn backup_defaults_that_are_given_leave_the_policies_of_the_cluster_in_for
     reached.folder.add("defaults.yaml", &defaults.unwrap());
     for command in ["check", "audit"] {
         let ended = reached.run(&[command, "half.yaml", "--policy", "defaults.yaml"]);
-        let found = "policies: production (found in the world)";
+        let found = "policies: production (from the cluster)";
         assert_ends(&ended, 1, &["MaxPodsExceeded", found]);
     }
 }
 
-/// Chaos Mesh selects in the namespace of the object where it names no other.
+/// If the selector names no namespace, Chaos Mesh selects pods in the namespace of the object.
 #[tokio::test(flavor = "multi_thread")]
 async fn what_names_no_namespace_is_judged_in_the_one_into_which_kubectl_would_put_it() {
     let reached = reached(&ledger()).await;
@@ -222,7 +223,7 @@ async fn what_names_no_namespace_is_judged_in_the_one_into_which_kubectl_would_p
     };
     told("default", &[]);
     let mut value: Value = serde_json::from_str(&reached.kubeconfig()).unwrap();
-    // To kubectl an empty one is none.
+    // kubectl treats an empty namespace as unset.
     for (named, place) in [("", "default"), ("payments", "payments")] {
         value["contexts"][0]["context"]["namespace"] = json!(named);
         reached.folder.add("kubeconfig", &value.to_string());
@@ -231,7 +232,8 @@ async fn what_names_no_namespace_is_judged_in_the_one_into_which_kubectl_would_p
     told("team", &["--namespace", "team"]);
 }
 
-/// Pipelines keep it in a variable, and write `--kubeconfig <(echo "$CONFIG")`.
+/// A pipe can be read only once. CI pipelines store the kubeconfig in an environment variable and
+/// pass `--kubeconfig <(echo "$CONFIG")`.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_kubeconfig_may_be_a_pipe_which_can_be_read_only_once() {
     let reached = reached(&ledger()).await;
@@ -244,9 +246,9 @@ async fn a_kubeconfig_may_be_a_pipe_which_can_be_read_only_once() {
 async fn what_may_not_be_listed_is_told_and_counts_as_the_worst() {
     let reached = reached(&ledger()).await;
     forbid(&reached.fake, "Node", "nodes");
-    let why = "the right to list nodes is missing: nodes is forbidden: User \"me\" cannot list \
-               resource \"nodes\"";
-    let told = format!("firebreak: {why}; verdicts count what it may hold as the worst\n");
+    let why = "missing RBAC permission to list nodes: nodes is forbidden: User \"me\" cannot list \
+     resource \"nodes\"";
+    let told = format!("firebreak: {why}; verdicts assume the worst case for this kind\n");
     let ended = reached.run(&["check", "one.yaml"]);
     assert_ends(&ended, 1, &["InventoryUnavailable", why]);
     assert_eq!(ended.err, told);
@@ -262,8 +264,8 @@ async fn an_audit_that_may_not_see_all_chaos_has_not_judged_all() {
     reached.fake.serve(chaos.0, chaos.1, chaos.2);
     forbid(&reached.fake, "PodChaos", "podchaos");
     let expected = [
-        "the right to list podchaos.chaos-mesh.org is missing",
-        "; what there is of it is not judged",
+        "missing RBAC permission to list podchaos.chaos-mesh.org",
+        "; objects of this kind were not judged",
     ];
     assert_ends(&reached.run(&["audit"]), 2, &expected);
 }
@@ -277,8 +279,8 @@ async fn while_policies_are_not_known_nothing_is_permitted_but_by_those_given() 
         &ended,
         1,
         &[
-            "the right to list blastradiuspolicies.firebreak.dev is missing",
-            "policies: not known",
+            "missing RBAC permission to list blastradiuspolicies.firebreak.dev",
+            "policies: unknown",
         ],
     );
     reached
@@ -300,11 +302,7 @@ async fn a_kind_that_fails_for_a_moment_is_asked_for_again_and_one_that_is_gone_
     );
     reached.fake.withdraw("BlastRadiusPolicy");
     let shipped = reached.run(&["check", "one.yaml"]);
-    assert_ends(
-        &shipped,
-        0,
-        &["(shipped with firebreak, since none was given)"],
-    );
+    assert_ends(&shipped, 0, &["(built-in default, because none was given)"]);
     assert_eq!(shipped.err, "");
 }
 
@@ -351,26 +349,34 @@ async fn a_cluster_that_cannot_be_read_is_no_verdict() {
     let cases: &[(&[&str], &[&str])] = &[
         (
             &["--kubeconfig", "kubeconfig", "--context", "nowhere"],
-            &["no way to the API server", "context \"nowhere\""],
+            &[
+                "failed to load the Kubernetes client configuration",
+                "context \"nowhere\"",
+            ],
         ),
         (
             &["--kubeconfig", "missing"],
-            &["no way to the API server", "the kubeconfig \"missing\""],
+            &[
+                "failed to load the Kubernetes client configuration",
+                "from kubeconfig \"missing\"",
+            ],
         ),
         (
             &["--kubeconfig", "kubeconfig", "--context", "away"],
             &[
-                "no answer from the API server of the kubeconfig \"kubeconfig\" and its context \"away\"",
+                "no response from the API server of kubeconfig \"kubeconfig\", context \"away\"",
                 "refused",
             ],
         ),
         (
             &["--kubeconfig", "kubeconfig", "--world", "one.yaml"],
-            &["--world beside --context or --kubeconfig are two clusters, expected one"],
+            &[
+                "--world cannot be combined with --context or --kubeconfig, expected only one cluster",
+            ],
         ),
         (
             &["--read-as", "jane"],
-            &["--read-as \"jane\" reads a live cluster, expected --context or --kubeconfig"],
+            &["--read-as \"jane\" requires a live cluster, expected --context or --kubeconfig"],
         ),
     ];
     for (arguments, expected) in cases {
@@ -387,13 +393,13 @@ async fn a_cluster_that_cannot_be_read_is_no_verdict() {
     assert_ends(
         &down,
         2,
-        &["no answer from the API server", "503: nobody is here"],
+        &["no response from the API server", "503: the server is down"],
     );
     assert_eq!(down.out, "");
 }
 
-/// A database without backups, its definition, and the defaults that we ship, for a secret that is
-/// not there.
+/// Returns a database without backups, its CRD, and the shipped BackupDefaults, whose Secret does
+/// not exist.
 fn unprotected() -> Vec<Object> {
     let read = |path: &str| std::fs::read_to_string(root().join(path)).unwrap();
     let defaults = read("policies/backup-defaults.yaml");
@@ -427,10 +433,10 @@ async fn the_databases_of_a_live_cluster_are_offered_backups() {
     let ended = reached.run(&["plan", "--backup"]);
     let said = [
         "PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing\n  \
-         BackupDefaults default would give it these; its operator does not restart it for that\n",
-        "warning: secret shop/percona-backup-minio-credentials is not there; its backups will fail until it is\n",
+         BackupDefaults default would add the following; its operator will not restart it\n",
+        "warning: Secret shop/percona-backup-minio-credentials does not exist; backups will fail without the credentials\n",
         "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '",
-        "\n1 read: 1 could be given backups\n",
+        "\n1 read: 1 can have backups added\n",
     ];
     assert_ends(&ended, 0, &said);
     assert!(!ended.out.contains("assumed:"), "{}", ended.told());
@@ -446,10 +452,10 @@ async fn a_diff_on_a_live_cluster_is_by_its_own_definitions_and_defaults() {
     let database = database.unwrap().replace("databases", "shop");
     reached.folder.add("database.yaml", &database);
     let ended = reached.run(&["check", "database.yaml", "-o", "diff"]);
-    let said = "database.yaml:4: PerconaXtraDBCluster shop/orders gets backups of BackupDefaults default\n";
+    let said = "database.yaml:4: PerconaXtraDBCluster shop/orders gets backups from BackupDefaults default\n";
     assert_ends(&ended, 0, &[said, "+  backup:\n"]);
     forbid(&reached.fake, "Namespace", "namespaces");
     let ended = reached.run(&["check", "database.yaml", "-o", "diff"]);
-    let said = "is left as it is: namespace \"shop\" is not known; no backups are added\n";
+    let said = "is unchanged: namespace \"shop\" is unknown; no backups are added\n";
     assert!(ended.out.contains(said), "{}", ended.told());
 }

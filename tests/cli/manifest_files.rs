@@ -1,5 +1,5 @@
-//! Files, directories and standard input are read as manifests, and nothing that cannot be read
-//! passes for checked.
+//! Reading manifests from files, directories and stdin. Unreadable input is always reported as a
+//! failure.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -25,7 +25,7 @@ fn failures(reading: &Reading) -> Vec<String> {
     reading.failures.iter().map(ToString::to_string).collect()
 }
 
-/// An empty directory of this name.
+/// Creates an empty directory with this name.
 fn directory(name: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
         .join("manifests")
@@ -95,7 +95,7 @@ items: 5
         [
             "-:13:3: apiVersion: missing, expected a Kubernetes object",
             "-:14:3: apiVersion: missing, expected a Kubernetes object",
-            "-:22:1: items of a list, expected a list of objects"
+            "-:22:1: items is not a list, expected a list of objects"
         ]
     );
 }
@@ -165,7 +165,7 @@ fn a_directory_is_read_through_in_order() {
     let failures = failures(&reading);
     assert_eq!(failures.len(), 2, "{failures:?}");
     assert!(failures[0].contains("broken.yaml:1:4: "), "{failures:?}");
-    assert!(failures[1].ends_with("latin.yaml: line 2 is no UTF-8, expected text in UTF-8"));
+    assert!(failures[1].ends_with("latin.yaml: line 2 is not valid UTF-8"));
 }
 
 #[test]
@@ -175,7 +175,8 @@ fn a_directory_without_manifests_does_not_pass_for_checked() {
     fs::create_dir_all(root.join("below")).unwrap();
     let said = failures(&read(&[&root], ""));
     assert_eq!(said.len(), 1, "{said:?}");
-    let expected = "without-manifests: no manifests below it, expected a file that ends with .yaml, .yml or .json";
+    let expected =
+        "without-manifests: directory contains no manifests, expected a .yaml, .yml or .json file";
     assert!(said[0].ends_with(expected), "{said:?}");
 }
 
@@ -230,7 +231,7 @@ fn in_what_was_named_everything_has_to_be_an_object() {
         failures[0].ends_with("values.yaml:1:1: apiVersion: missing, expected a Kubernetes object")
     );
     assert!(failures[1].contains("mixed.txt:5:1: apiVersion: missing"));
-    assert!(failures[2].ends_with("empty.yaml: no objects, expected at least one"));
+    assert!(failures[2].ends_with("empty.yaml: no objects found, expected at least one"));
     assert!(failures[3].contains("missing.yaml: No such file"));
 }
 
@@ -241,10 +242,7 @@ fn every_foreign_sample_is_read_or_refused_for_a_reason() {
         println!("skipped: ../shared/upstream is not here");
         return;
     }
-    let known = [
-        "written twice in one map",
-        "expected deeper indentation than its key has",
-    ];
+    let known = ["duplicate key", "expected deeper indentation than its key"];
     for folder in ["chaos-mesh", "litmus", "argo", "cloudnative-pg"] {
         let reading = read(&[&upstream.join(folder)], "");
         assert!(!reading.manifests.is_empty(), "{folder}");

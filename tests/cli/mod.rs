@@ -1,4 +1,4 @@
-//! The command line.
+//! Tests of the command line.
 
 pub(crate) mod backups;
 pub(crate) mod commands;

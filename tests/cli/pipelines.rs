@@ -1,5 +1,5 @@
-//! What pipelines run: every command in the action, the hooks, the examples and their page is one that the program
-//! understands, and what can be run here does what it says.
+//! CI integrations. The CLI must accept every command in the GitHub Action, the hooks, the CI
+//! examples and `docs/pipelines.md`. Those that can run locally are also executed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -26,20 +26,21 @@ fn documents(path: &str) -> Vec<Value> {
 fn text(value: &Value) -> &str {
     value
         .as_str()
-        .unwrap_or_else(|| panic!("{value} is no text"))
+        .unwrap_or_else(|| panic!("{value} is not a string"))
 }
 
 fn texts(value: &Value) -> Vec<&str> {
     value.as_array().unwrap().iter().map(text).collect()
 }
 
-/// Whether the program takes these arguments: it reads those before `--help` first.
+/// Whether the CLI accepts these arguments. It parses the arguments that precede `--help` first.
 fn is_understood(arguments: &[&str]) -> bool {
     let mut asked = program(&[arguments, &["--help"]].concat());
     asked.output().unwrap().status.success()
 }
 
-/// The arguments of each command of ours in a text, up to where the shell goes on.
+/// Returns the arguments of each firebreak command in `text`, up to the first shell operator or
+/// comment.
 fn commands(text: &str) -> Vec<Vec<&str>> {
     let own = text.lines().filter_map(|line| {
         let line = line.trim().trim_start_matches("- ");
@@ -65,7 +66,7 @@ fn every_command_is_one_that_the_program_understands() {
     assert!(found >= 6, "{found}");
 }
 
-/// The hook, as pre-commit would start it.
+/// Runs the hook as pre-commit would.
 #[test]
 fn the_hook_judges_the_whole_repository() {
     let hooks = documents(".pre-commit-hooks.yaml").remove(0);
@@ -89,7 +90,9 @@ fn the_hook_judges_the_whole_repository() {
         assert_ends(&shop().run(&arguments), 1, &["kill-half is denied"]);
     }
     let page = source("docs/pipelines.md").text;
-    let (_, shown) = page.split_once("id: firebreak-check\n").expect("its use");
+    let (_, shown) = page
+        .split_once("id: firebreak-check\n")
+        .expect("page shows how to use the hook");
     let arguments = shown.trim().lines().next().unwrap();
     let arguments = arguments
         .trim_start_matches("args: [")
@@ -101,8 +104,8 @@ fn the_hook_judges_the_whole_repository() {
     );
 }
 
-/// A repository with an experiment that is denied and one that is not, the example cluster, the program in `bin`,
-/// and a `cargo` there that installs it without building.
+/// Creates a repository with one denied and one allowed experiment, and the example cluster. `bin`
+/// holds the firebreak binary and a fake `cargo` that installs it without building.
 fn runner() -> Folder {
     let denied = source("examples/pake/pod-kill-api-50.yaml").text;
     let allowed = source("examples/allowed/api-pod-kill.yaml").text;
@@ -122,7 +125,7 @@ fn runner() -> Folder {
     folder
 }
 
-/// Runs a script as runners do.
+/// Runs a script as CI runners do.
 fn bash(folder: &Folder, script: &str, variables: &BTreeMap<String, String>) -> Ended {
     let path = std::env::var("PATH").unwrap();
     let path = format!("{}:{path}", folder.path().join("bin").display());
@@ -145,12 +148,12 @@ fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
                 .and_then(Value::as_str);
             let value = given.get(name).copied().or(default);
             value
-                .unwrap_or_else(|| panic!("{name} is no input"))
+                .unwrap_or_else(|| panic!("{name} is not an input of the action"))
                 .to_owned()
         }
         ("github", "action_repository") => "sre/firebreak".to_owned(),
         ("github", "action_ref") => concat!("v", env!("CARGO_PKG_VERSION")).to_owned(),
-        other => panic!("{other:?} is not known"),
+        other => panic!("unsupported expression {other:?}"),
     };
     let mut ended = None;
     for step in action["runs"]["steps"].as_array().unwrap() {
@@ -178,7 +181,7 @@ fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
             break;
         }
     }
-    ended.expect("a step")
+    ended.expect("action has at least one step")
 }
 
 #[test]
@@ -193,7 +196,7 @@ fn the_action_annotates_what_is_denied() {
     assert_ends(&ended, 1, &expected);
     assert!(
         !folder.path().join("temporary").exists(),
-        "nothing is built"
+        "the action must not build firebreak if `binary` is set"
     );
     let allowed = act(
         &folder,
@@ -240,11 +243,13 @@ fn each_input_of_the_action_is_used_and_each_that_is_used_is_there() {
     let declared = action["inputs"].as_object().unwrap().keys().cloned();
     assert_eq!(used, declared.collect());
     let page = source("docs/pipelines.md").text;
-    let (_, shown) = page.split_once("    with:\n").expect("its use");
+    let (_, shown) = page
+        .split_once("    with:\n")
+        .expect("page shows how to use the action");
     let shown = shown.lines().map_while(|it| it.strip_prefix("      "));
     for line in shown {
-        let (name, _) = line.split_once(": ").expect("an input");
-        assert!(used.contains(name), "{name} is no input");
+        let (name, _) = line.split_once(": ").expect("line is `input: value`");
+        assert!(used.contains(name), "{name} is not an input of the action");
     }
 }
 
@@ -277,17 +282,20 @@ async fn the_hook_of_argo_cd_judges_what_it_is_given_on_the_cluster() {
         let mut volumes = pod["volumes"].as_array().unwrap().iter();
         let volume = volumes
             .find(|it| it["name"] == mount["name"])
-            .expect("a volume");
+            .expect("mount has a matching volume");
         let mut maps = of_kind("ConfigMap");
         let map = maps.find(|it| it["metadata"]["name"] == volume["configMap"]["name"]);
-        for (name, data) in map.expect("a ConfigMap")["data"].as_object().unwrap() {
+        for (name, data) in map.expect("volume has a matching ConfigMap")["data"]
+            .as_object()
+            .unwrap()
+        {
             folder.add(
                 &format!(".{}/{name}", text(&mount["mountPath"])),
                 text(data),
             );
         }
     }
-    // The way to the cluster leads to one of the test.
+    // Point the kubeconfig at a fake API server.
     let config = cluster_of(&example_world()).listen().await;
     folder.add("access/kubeconfig", &config);
     let arguments = texts(&container["args"]).into_iter();

@@ -1,4 +1,4 @@
-//! The program under the name of a plugin of kubectl, and what it writes for shells and for `man`.
+//! Invocation as a kubectl plugin, shell completions and man pages.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -7,16 +7,16 @@ use std::process::{Command, Stdio};
 use crate::support::command::{Ended, Folder, program};
 use crate::support::shop::{assert_ends, shop};
 
-/// The commands that the help of the program names.
+/// Returns the subcommands in the top-level help, which lists them under several headings between
+/// the usage line and the options.
 fn commands() -> Vec<String> {
     let help = Ended::from(program(&["--help"]).output().unwrap()).out;
-    let (_, rest) = help.split_once("Commands:\n").expect("commands");
-    let (listed, _) = rest.split_once("\n\n").expect("their end");
+    let (_, rest) = help.split_once("\nUsage: ").expect("help has a usage line");
+    let (listed, _) = rest.split_once("\nOptions:\n").expect("help lists options");
     let lines = listed.lines().filter_map(|it| it.strip_prefix("  "));
     let names = lines.filter(|it| !it.starts_with(' '));
     let names = names.filter_map(|it| it.split_whitespace().next());
-    let names = names.filter(|it| *it != "help").map(str::to_owned);
-    names.collect()
+    names.map(str::to_owned).collect()
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn there_is_a_manual_page_for_each_command() {
     assert!(commands.len() > 15, "{commands:?}");
     for command in commands {
         let name = format!("firebreak\\-{}", command.replace('-', "\\-"));
-        assert!(whole.contains(&name), "{command} is not in\n{whole}");
+        assert!(whole.contains(&name), "{command} not found in\n{whole}");
         assert!(
             page(&format!("firebreak-{command}.1")).contains(".SH SYNOPSIS"),
             "{command}"

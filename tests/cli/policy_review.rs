@@ -1,5 +1,5 @@
-//! `firebreak review` tells what another version of policies says of the same chaos objects, and never takes
-//! for unchanged what it could not read.
+//! `firebreak review` compares the verdicts of two policy versions on the same chaos objects, and
+//! never reports unreadable input as unchanged.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -16,12 +16,12 @@ use crate::support::source::root;
 
 const PAGE: &str = "docs/reviews.md";
 
-/// The policy with these limits.
+/// Returns the policy with these limits.
 fn policy(limits: &str) -> String {
     POLICY.replace("maxSharePercent: 25, respectBudgets: true", limits)
 }
 
-/// A folder with two versions, experiments and their world.
+/// Creates a directory with two policy versions, two experiments and their world.
 fn versions(before: &str, after: &str) -> Folder {
     Folder::with(&[
         ("old/policy.yaml", before),
@@ -42,7 +42,7 @@ fn a_path_that_neither_version_has_is_refused() {
     let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
     folder.add("new/more/values.yaml", "replicas: 3\n");
     let below = |path| review(&folder, &["--policy", "policy.yaml", "--policy", path]);
-    let said = "--policy \"polices\" is neither in old nor in new";
+    let said = "--policy \"polices\" not found in old or new";
     assert_ends(&below("polices"), 2, &[said]);
     assert_ends(&below("more"), 0, &["2 compared"]);
 }
@@ -54,31 +54,36 @@ fn a_review_reads_like_this() {
     let ended = review(&versions(&before, &after), &[]);
     let expected = "\
 chaos/one.yaml:1: PodChaos payments/kill-one is newly denied
-  + MaxPodsExceeded  policy production, limit maxPods: 1 pods hit at once is over 0
-  + DurationExceeded  policy production, limit maxDuration: PodFailure for 5m is over 2m
+  + MaxPodsExceeded  policy production, limit maxPods: a blast radius of 1 pod exceeds the limit \
+of 0
+  + DurationExceeded  policy production, limit maxDuration: PodFailure lasts 5m, which exceeds \
+the limit of 2m
 chaos/half.yaml:1: PodChaos payments/kill-half is denied for other reasons
-  - MaxShareExceeded  policy production, limit maxSharePercent: 60 is over 25: 6 of 10 pods of \
-StatefulSet payments/ledger
-  + MaxPodsExceeded  policy production, limit maxPods: 6 pods hit at once is over 0
-  + DurationExceeded  policy production, limit maxDuration: PodFailure for 5m is over 2m
+  - MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet \
+payments/ledger (6 of 10 pods) exceeds the limit of 25%
+  + MaxPodsExceeded  policy production, limit maxPods: a blast radius of 6 pods exceeds the limit \
+of 0
+  + DurationExceeded  policy production, limit maxDuration: PodFailure lasts 5m, which exceeds \
+the limit of 2m
 
 BlastRadiusPolicy production is changed
-  limit maxDuration is new: 2m
-  limit maxPods: 8 becomes 0
-  limit maxSharePercent is gone: 25
-  limit minHealthy is new: 1
+  limit maxDuration added: 2m
+  limit maxPods changed from 8 to 0
+  limit maxSharePercent removed: 25
+  limit minHealthy added: 1
 
-every object here keeps:
+not violated by any object:
   new/policy.yaml:4: limit minHealthy of policy production
 
-never alone in denying:
-  new/policy.yaml:4: limit maxDuration of policy production: 2 denied, each of them by limit \
-maxPods of policy production too
-  new/policy.yaml:4: limit maxPods of policy production: 2 denied, each of them by limit \
-maxDuration of policy production too
+shadowed by other limits or rules:
+  new/policy.yaml:4: limit maxDuration of policy production: 2 denied, all also denied by limit \
+maxPods of policy production
+  new/policy.yaml:4: limit maxPods of policy production: 2 denied, all also denied by limit \
+maxDuration of policy production
 
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
-old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 for other reasons, 0 as before, 2 not judged
+old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 with different reasons, 0 unchanged, \
+2 not judged
 ";
     assert_eq!(ended.out, expected);
     assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
@@ -109,21 +114,22 @@ fn a_comment_on_a_pull_request_reads_like_this() {
     let expected = "\
 ### Chaos policies: 0 newly denied, 1 newly allowed
 
-<code>old</code> to <code>new</code>: 2 compared: 0 newly denied, 1 newly allowed, 0 for other reasons, 1 as before, \
-2 not judged.
+<code>old</code> to <code>new</code>: 2 compared: 0 newly denied, 1 newly allowed, 0 with different reasons, \
+1 unchanged, 2 not judged.
 
 | object | before | after | why |
 |---|---|---|---|
-| <code>PodChaos payments/kill-half</code> | Deny | Allow | no longer <code>MaxPodsExceeded</code>: 6 pods hit at once \
-is over 1 |
+| <code>PodChaos payments/kill-half</code> | Deny | Allow | no longer <code>MaxPodsExceeded</code>: a blast radius of \
+6 pods exceeds the limit of 1 |
 
-<details><summary>What policies say differently: 1</summary>
+<details><summary>Policy changes: 1</summary>
 
-- BlastRadiusPolicy <code>production</code> is changed: <code>limit maxPods</code> was <code>1</code>, is <code>9</code>
+- BlastRadiusPolicy <code>production</code> is changed: <code>limit maxPods</code> changed from \
+<code>1</code> to <code>9</code>
 
 </details>
 
-<details><summary>Limits and rules that every object here keeps: 1</summary>
+<details><summary>Limits and rules that no object violates: 1</summary>
 
 - <code>limit maxPods</code> of policy <code>production</code> (<code>new/policy.yaml:4</code>)
 
@@ -133,7 +139,7 @@ is over 1 |
     assert_eq!(ended.out, expected);
 }
 
-/// Commits everything in a folder.
+/// Commits all files in the directory.
 fn commit(folder: &Folder) {
     let calls: [&[&str]; 3] = [
         &["init", "--quiet"],
@@ -175,7 +181,7 @@ fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
     };
     let allowed = [
         "payments/kill-half is newly allowed",
-        "limit maxPods: 1 becomes 9",
+        "limit maxPods changed from 1 to 9",
     ];
     assert_ends(&run(&["--to", "HEAD"]), 1, &allowed);
     assert_ends(&run(&[]), 1, &allowed);
@@ -183,10 +189,10 @@ fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
     assert_ends(
         &run(&["--policy", "policies"]),
         0,
-        &["HEAD~1 to .: 1 compared", "1 as before"],
+        &["HEAD~1 to .: 1 compared", "1 unchanged"],
     );
     fs::remove_file(folder.path().join("policies/policy.yaml")).unwrap();
-    // A cluster without a policy permits everything.
+    // A cluster without a policy allows everything.
     assert_ends(
         &run(&[]),
         1,
@@ -196,7 +202,7 @@ fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
         &run(&["--to", "HEAD~7"]),
         2,
         &[
-            "\"HEAD~7\" is neither a file or folder nor a revision that git knows, expected one such as",
+            "\"HEAD~7\" is not a file, a directory or a known git revision, expected a revision such as",
         ],
     );
     assert_ends(
@@ -236,7 +242,7 @@ fn a_revision_has_the_policies_that_a_folder_with_the_same_files_has() {
     ] {
         let mut command = program(&[&usual[..], &[path]].concat());
         let ended: Ended = command.current_dir(&team).output().unwrap().into();
-        assert_ends(&ended, 0, &["HEAD to .: 1 compared", "1 as before"]);
+        assert_ends(&ended, 0, &["HEAD to .: 1 compared", "1 unchanged"]);
     }
 }
 
@@ -250,7 +256,7 @@ fn nothing_is_compared_with_what_cannot_be_read() {
         ),
         (
             format!("{fine}---\n{}", policy("maxPods: 2")),
-            "metadata.name: \"production\", a second time",
+            "metadata.name: duplicate name \"production\"",
         ),
         (format!("{fine}  x: [\n"), "new/policy.yaml:"),
     ];
@@ -261,7 +267,11 @@ fn nothing_is_compared_with_what_cannot_be_read() {
             assert_ends(
                 &ended,
                 2,
-                &["policies of new cannot be read", expected, "--policy names"],
+                &[
+                    "failed to read the policies of new",
+                    expected,
+                    "use --policy to select",
+                ],
             );
             assert_eq!(ended.out, "");
         }
@@ -271,13 +281,13 @@ fn nothing_is_compared_with_what_cannot_be_read() {
     assert_ends(
         &review(&folder, &[]),
         2,
-        &["chaos/wrong.yaml:", "2 as before", "1 unreadable"],
+        &["chaos/wrong.yaml:", "2 unchanged", "1 unreadable"],
     );
     let alone = folder.run(&["review", "--from", "old", "--to", "new"]);
     assert_ends(
         &alone,
         2,
-        &["nothing to hold policies against, expected PATHS, --world or --context"],
+        &["no objects to compare the policies on, expected PATHS, --world or --context"],
     );
 }
 
@@ -288,8 +298,8 @@ fn what_no_policy_could_allow_is_counted_and_not_passed_over() {
         "chaos/half.yaml",
         &half().replace("mode: fixed-percent", "mode: most"),
     );
-    let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 for other reasons, 2 as before, \
-                    1 not understood, and denied by any policy";
+    let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 with different reasons, 2 unchanged, 1 \
+     unparsable (denied by any policy)";
     assert_ends(&review(&folder, &[]), 0, &[expected]);
 }
 
@@ -313,7 +323,7 @@ fn exemptions_that_are_of_no_use_are_named() {
     let folder = versions(&before, &after);
     let now = ["--now", "2026-11-24T12:00:00Z"];
     let expected = [
-        "of no use:\n  new/policy.yaml:11: Exemption idle lifts nothing here\n",
+        "unused or expired:\n  new/policy.yaml:11: Exemption idle lifts no violation\n",
         "  new/policy.yaml:16: Exemption over has expired\n",
         "Exemption over is new\n",
     ];
@@ -324,12 +334,12 @@ fn exemptions_that_are_of_no_use_are_named() {
     );
     let expected = [
         "kill-half is newly denied",
-        "Exemption used lifts nothing here any more",
+        "Exemption used no longer lifts any violation",
     ];
     assert_ends(&review(&folder, &now), 1, &expected);
 }
 
-/// A schedule and a run of it, and an experiment of its own that has left its records.
+/// Returns a Schedule, one of its runs, and a standalone experiment with records in its status.
 fn schedule() -> Vec<Object> {
     let selector = json!({"namespaces": ["databases"], "labelSelectors": {"cnpg.io/cluster": "pg-eu",
         "cnpg.io/instanceRole": "replica"}});

@@ -1,5 +1,5 @@
-//! `firebreak test` runs tests of policies: those that its page shows pass as they stand there, and what is
-//! wrong with others is told with its place.
+//! `firebreak test` runs policy tests. The examples in its documentation pass as written, and
+//! errors in test files are reported with their location.
 
 use std::fs;
 
@@ -10,15 +10,16 @@ use crate::support::source::source;
 
 const PAGE: &str = "docs/policy-tests.md";
 
-/// What stands between a fence of the page and its end.
+/// Returns the content of the first block of the page that opens with `fence` and contains
+/// `marker`.
 fn shown(fence: &str, holds: &str, end: &str) -> String {
     let page = source(PAGE).text;
     let mut blocks = page.split(fence).skip(1);
     let block = blocks.find(|block| block.contains(holds)).expect(holds);
-    block.split(end).next().expect("an end").to_owned()
+    block.split(end).next().expect("block is closed").to_owned()
 }
 
-/// The example of the page as files.
+/// Writes the examples of the page to a directory.
 fn payments() -> Folder {
     let policy = POLICY.replace("production", "payments");
     let policy = policy.replace(", respectBudgets: true", "");
@@ -99,7 +100,7 @@ fn what_fails_is_written_anew_as_it_stood_there() {
     assert_eq!(read(page), old_page);
     let new = "    expect: {decision: Deny, reasons: [MaxShareExceeded]}\n";
     assert_eq!(read(list).matches(new).count(), 1, "{}", read(list));
-    // The other one left reasons open, and does so on.
+    // The other test did not list its reasons, so its rewritten list stays open-ended.
     let open = "    expect: {decision: Deny, reasons: [MaxShareExceeded, \"...\"]}\n";
     assert!(read(list).ends_with(open), "{}", read(list));
     assert_ends(
@@ -108,15 +109,15 @@ fn what_fails_is_written_anew_as_it_stood_there() {
         &["4 run: 4 passed, 0 failed\n"],
     );
 
-    let whole = "Deny\nMaxShareExceeded  payments maxSharePercent: 99 is over 25\n";
+    let whole = "Deny\nMaxShareExceeded  payments maxSharePercent: 99% exceeds the limit of 25%\n";
     folder.add(page, &old_page.replace("Deny\nMaxShareExceeded\n", whole));
     assert_ends(
         &folder.run(&["test", page, "--update"]),
         0,
         &["1 rewritten"],
     );
-    let sentence = "\nMaxShareExceeded  payments maxSharePercent: 60 is over 25: 6 of 10 pods of \
-                    StatefulSet payments/ledger\n  at spec.value; 20 or less would be allowed\n```\n";
+    let sentence = "\nMaxShareExceeded  payments maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 \
+     pods) exceeds the limit of 25%\n  at spec.value; reduce the value to 20 or less\n```\n";
     assert!(read(page).contains(sentence), "{}", read(page));
 }
 
@@ -124,9 +125,9 @@ fn what_fails_is_written_anew_as_it_stood_there() {
 fn limits_that_no_test_breaks_are_named_with_their_line() {
     let folder = payments();
     let expected = [
-        "payments.yaml:4: limit respectBudgets of policy payments: every test keeps it",
-        "other.yaml:4: limit maxPods of policy other: no test asks it",
-        "coverage: tests break 1 of 3 limits and rules (33 %)",
+        "payments.yaml:4: limit respectBudgets of policy payments: not violated by any test",
+        "other.yaml:4: limit maxPods of policy other: not evaluated by any test",
+        "coverage: tests violate 1 of 3 limits and rules (33%)",
     ];
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: other}\n\
                   spec: {limits: {maxPods: 3, respectBudgets: false}}\n";
@@ -145,13 +146,13 @@ fn limits_that_no_test_breaks_are_named_with_their_line() {
     };
     assert_ends(&run(&[]), 0, &expected);
     assert_ends(&run(&["--min-coverage", "33"]), 0, &[]);
-    let short = "(33 %), under the 34 % that are asked for\n1 run: 1 passed, 0 failed";
+    let short = "(33%), below the required 34%\n1 run: 1 passed, 0 failed";
     assert_ends(&run(&["--min-coverage", "34"]), 1, &[short]);
     let only = run(&["--only", "one"]);
     assert!(!only.out.contains("coverage"), "{}", only.out);
 }
 
-/// Runs a file alone, which cannot be read.
+/// Runs one invalid test file, and asserts exit code 2 and the `expected` error.
 fn refused(name: &str, text: &str, expected: &str) {
     let others = [("half.yaml", half()), ("policy.yaml", POLICY.to_owned())];
     let folder = Folder::with(&[(name, text)]);
@@ -173,15 +174,15 @@ fn what_is_wrong_with_a_page_is_told_with_its_place() {
     let cases = [
         (
             OBJECT.to_owned(),
-            "a.md:3: an object without `text expected`",
+            "a.md:3: object has no expectation, expected a `text expected` block",
         ),
         (
             ALLOW.to_owned(),
-            "a.md:3: nothing is judged, expected `yaml object` above",
+            "a.md:3: test has no object, expected a `yaml object` block before this one",
         ),
         (
             format!("{OBJECT}{ALLOW}"),
-            "a.md:1: a test without a policy, expected",
+            "a.md:1: test has no policy, expected",
         ),
         (
             format!("{OBJECT}```text expected\nDenied\n```"),
@@ -193,11 +194,11 @@ fn what_is_wrong_with_a_page_is_told_with_its_place() {
         ),
         (
             format!("{ALLOW}{OBJECT}"),
-            "a.md:6: expected one `text expected`, as the last of the test",
+            "a.md:6: expected exactly one `text expected` block, as the last block of the test",
         ),
         (
             format!("```text object on x\nhalf.yaml\n```\n{ALLOW}"),
-            "a.md:3: \"on\", expected `at` and a time, `user=NAME`",
+            "a.md:3: \"on\", expected `at TIME`, `user=NAME`",
         ),
         (
             format!("```text object at noon\nhalf.yaml\n```\n{ALLOW}"),
@@ -234,7 +235,7 @@ fn what_is_wrong_with_a_list_is_told_with_its_place() {
         ),
         (
             "  object: 7\n  expect: {decision: Deny}\n",
-            "a.yaml:4:3: tests[0].object: 7, expected the name of a file, or an object",
+            "a.yaml:4:3: tests[0].object: 7, expected a file name or an object",
         ),
         ("  objekt: x\n", "unknown field `objekt`, expected one of"),
     ];
@@ -246,7 +247,7 @@ fn what_is_wrong_with_a_list_is_told_with_its_place() {
     refused(
         "a.yaml",
         &one(),
-        "no test in a.yaml, expected a heading with `yaml object`",
+        "no tests found in a.yaml, expected a heading followed by `yaml object`",
     );
 }
 

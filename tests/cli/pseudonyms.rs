@@ -1,5 +1,5 @@
-//! Names that can be given to others: verdicts do not depend on them, what is made of names still is,
-//! and none is left.
+//! Pseudonymized (hashed) names, which are safe to share: verdicts do not change, compound names
+//! stay consistent with their parts, and no original name remains.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,12 +15,12 @@ use crate::server::watch::fake::cluster_of;
 use crate::support::command::{Ended, Folder, program};
 use crate::support::source::{root, sources};
 
-const SALT: &str = "a salt that nobody guesses";
+const SALT: &str = "a salt that is hard to guess";
 
-/// What a verdict says beside names: the decision, the reasons, how many warnings.
+/// Parts of a verdict that contain no names: the decision, the reasons and the number of warnings.
 type Said = (String, Vec<String>, usize);
 
-/// What is said of every object, by the file it is in.
+/// Returns the verdict summaries of all objects, by file path after `prefix`.
 fn said(report: &Value, below: &str) -> BTreeMap<String, Vec<Said>> {
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let mut said = BTreeMap::<String, Vec<Said>>::new();
@@ -37,7 +37,8 @@ fn said(report: &Value, below: &str) -> BTreeMap<String, Vec<Said>> {
     said
 }
 
-/// Every manifest below a folder of the project, with other names, in files of the same names.
+/// Pseudonymizes every manifest under the repository directory `from`, and writes it to the same
+/// path in `dir`.
 fn renamed(from: &str, folder: &Folder) {
     let hashing = Hashing::new(SALT);
     for file in sources(from) {
@@ -53,7 +54,7 @@ fn renamed(from: &str, folder: &Folder) {
     }
 }
 
-/// What the program says of manifests on a world, submitted by somebody.
+/// Returns the JSON report of `check` for these manifests and this world, as submitted by `user`.
 fn verdicts(folder: &Folder, paths: &[String], world: &str, user: &str) -> Value {
     let now = ["--format=json", "--now", examples::NOW, "--as", user];
     let mut command = program(&["check"]);
@@ -66,7 +67,7 @@ fn verdicts(folder: &Folder, paths: &[String], world: &str, user: &str) -> Value
     ended.json()
 }
 
-/// The folders of examples, below the project or where they were renamed.
+/// Returns the example directories under the repository root or under a pseudonymized copy.
 fn folders_of_examples(at: &std::path::Path) -> Vec<String> {
     let folders = std::fs::read_dir(at.join("examples")).unwrap();
     let folders = folders.map(|it| it.unwrap().path());
@@ -76,7 +77,8 @@ fn folders_of_examples(at: &std::path::Path) -> Vec<String> {
     folders
 }
 
-/// The world at a path of the project with other names, as the program writes it.
+/// Pseudonymizes a world of the repository with `hash-names`, writes it to `world.yaml` and returns
+/// it.
 fn renamed_world(folder: &Folder, world: &str) -> String {
     let world = root().join(world).display().to_string();
     let ended = folder.run(&["hash-names", "--salt", SALT, &world]);
@@ -121,13 +123,12 @@ fn recorded_reviews_get_the_verdicts_that_they_get_with_their_own_names() {
     assert_eq!(plain, other);
 }
 
-/// The words of a text.
+/// Splits a string into alphanumeric words.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_ascii_alphanumeric())
 }
 
-/// Every word of a name, of a label's key or value, of an image: of every text but the words that
-/// every cluster has.
+/// Returns the name, the namespace and every string value of an object, such as labels and images.
 fn names(object: &Object) -> Vec<String> {
     let mut found = vec![
         object.reference().name.clone(),
@@ -158,7 +159,7 @@ fn no_name_is_left() {
     let renamed: Vec<&&str> = words.iter().filter(renamed).collect();
     assert!(renamed.len() > 40, "{renamed:?}");
     for word in renamed {
-        assert!(!left.contains(word), "{word} is left");
+        assert!(!left.contains(word), "{word} was not pseudonymized");
     }
     for name in ["pake", "8wzrt"] {
         assert!(words.contains(name) && !told.contains(name), "{name}");
@@ -214,7 +215,7 @@ fn labels_are_renamed_by_key_and_value_and_fields_are_not() {
     assert_eq!(object.value(), &expected);
 }
 
-/// A policy whose rules look at names, one of them into words.
+/// Returns a policy with two rules on names. One of them matches part of a word.
 fn looking() -> Object {
     let rules = json!([
         {"name": "whole", "expression": "object.metadata.namespace == 'billing'"},
@@ -229,8 +230,8 @@ fn what_cannot_be_kept_is_told_with_policy_and_rule() {
     let folder = Folder::with(&[("policy.yaml", &snapshot::document(&looking()).unwrap())]);
     let told = folder.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
     assert_eq!(told.code, Some(0), "{}", told.told());
-    let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression looks into words: \
-        matches()";
+    let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression depends on parts of \
+     words, so it may behave differently after hashing: matches()";
     assert!(told.err.starts_with(expected), "{}", told.err);
     assert_eq!(told.err.lines().count(), 1, "{}", told.err);
     let billing = Hashing::new(SALT).text("billing");
@@ -270,7 +271,7 @@ async fn a_snapshot_with_other_names_gets_the_verdicts_of_the_cluster() {
             "{}",
             drawn.err
         );
-        assert!(drawn.out.contains("its names are hashed") && !drawn.out.contains("pake"));
+        assert!(drawn.out.contains("; names are hashed") && !drawn.out.contains("pake"));
     }
     assert_ne!(one.err, two.err);
 }

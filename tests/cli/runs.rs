@@ -1,5 +1,5 @@
-//! Runs at the terminal: made, waited for, ended and told of, on an API server in memory where somebody plays the
-//! leader.
+//! `run`, `stop`, `approve` and `status` against an in-memory API server. The tests simulate the
+//! leader by setting the status of runs.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{BufRead as _, BufReader, Read as _};
@@ -17,26 +17,26 @@ use crate::docs::report::{PAGE, documented};
 use crate::support::command::{Ended, Folder, program};
 use crate::support::shop::assert_ends;
 
-/// Where our kinds are.
+/// Path prefix of firebreak's API group.
 const GROUP: &str = "/apis/firebreak.dev/v1alpha1/";
 const NOW: &str = "2026-10-01T10:00:00Z";
 
-/// Objects by path.
+/// State of the fake API server, with objects keyed by path.
 #[derive(Default)]
 struct Store {
     objects: BTreeMap<String, Value>,
-    /// What runs are, one look after the other; the last stays.
+    /// Statuses to give a run, one for each GET. The last one remains.
     acts: VecDeque<Value>,
     looks: usize,
-    /// Whether nobody may list anything.
+    /// Whether all list requests are forbidden.
     closed: bool,
-    /// Whether nobody is told any more that something is made.
+    /// Whether create requests store the object but respond with a timeout.
     late: bool,
-    /// A list that may not be seen.
+    /// Path of one list that is forbidden.
     hidden: Option<&'static str>,
 }
 
-/// An API server in memory, and a folder with a way to it.
+/// An in-memory API server, and a directory with its kubeconfig.
 struct Cluster {
     store: Arc<Mutex<Store>>,
     folder: Folder,
@@ -64,7 +64,7 @@ fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
 impl Store {
     fn answer(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
         let path = path.trim_start_matches(GROUP);
-        // Of a namespace or not, lists have names with an odd number of parts.
+        // Collection paths have an odd number of segments, whether namespaced or not.
         let list = path.split('/').count() % 2 == 1;
         match (method, list) {
             (&Method::GET, true) if self.closed || self.hidden == Some(path) => {
@@ -132,7 +132,7 @@ impl Store {
     }
 }
 
-/// A kubeconfig whose context is at home in `team`.
+/// Returns a kubeconfig whose context has the namespace `team`.
 fn kubeconfig(server: &str) -> String {
     let config = json!({"apiVersion": "v1", "kind": "Config", "current-context": "here",
         "clusters": [{"name": "here", "cluster": {"server": server}}],
@@ -142,7 +142,8 @@ fn kubeconfig(server: &str) -> String {
 }
 
 impl Cluster {
-    /// A cluster with an experiment, and a kubeconfig whose context is at home in `team`.
+    /// Starts a cluster with one SanctionedExperiment. The kubeconfig defaults to the namespace
+    /// `team`.
     async fn start() -> Self {
         let store = Arc::new(Mutex::new(Store::default()));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -164,12 +165,12 @@ impl Cluster {
         self.store.lock().unwrap()
     }
 
-    /// What runs will be, look after look.
+    /// Sets the statuses that successive GETs of a run return.
     fn plays(&self, acts: impl IntoIterator<Item = Value>) {
         self.store().acts = acts.into_iter().collect();
     }
 
-    /// A run that is there.
+    /// Stores a run with this status.
     fn has(&self, name: &str, status: &Value) {
         let run = json!({"spec": {"experiment": "pod-delete"}, "status": status});
         let path = format!("namespaces/team/experimentruns/{name}");
@@ -188,7 +189,8 @@ impl Cluster {
         self.command(arguments).output().unwrap().into()
     }
 
-    /// A call on a terminal, whose output is all that is written there; nothing where no program makes terminals.
+    /// Returns a command that runs firebreak on a pseudo-terminal and prints all terminal output,
+    /// or `None` if util-linux `script` is not installed.
     fn on_a_terminal(&self, call: &str) -> Option<Command> {
         let version = Command::new("script").arg("--version").output().ok()?;
         let known = String::from_utf8_lossy(&version.stdout).contains("util-linux");
@@ -212,7 +214,7 @@ impl Cluster {
         command.spawn().unwrap()
     }
 
-    /// The runs that were made.
+    /// Returns the path and spec of every run.
     fn runs(&self) -> Vec<(String, Value)> {
         let store = self.store();
         let runs = store.objects.iter();
@@ -226,21 +228,21 @@ fn happened(seconds: u32, phase: &str, what: &str) -> Value {
     json!({"at": format!("2026-10-01T10:00:{seconds:02}Z"), "phase": phase, "what": what})
 }
 
-/// A run that looks at what must hold before.
+/// Returns the status of a run that is waiting for its pre-flight checks.
 fn looking() -> Value {
     json!({"phase": "Preflight", "since": "2026-10-01T10:00:02Z",
         "checks": [
-            {"name": "Busy", "result": "Good", "seen": "nothing keeps it busy", "at": NOW},
+            {"name": "Busy", "result": "Good", "seen": "no operation is in progress", "at": NOW},
             {"name": "NotReady", "result": "Waiting", "seen": "2 of 3 members are ready", "at": NOW}],
-        "timeline": [happened(2, "Pending", "begun")]})
+        "timeline": [happened(2, "Pending", "started")]})
 }
 
-/// A run that is over.
+/// Returns the status of a finished run.
 fn over(outcome: &str, reason: &str, message: &str) -> Value {
     json!({"phase": "Closed", "outcome": outcome, "reason": reason, "message": message,
         "pinned": [{"namespace": "team", "name": "ledger-1", "uid": "u"}],
         "recovery": {"clockStart": NOW, "deadline": NOW, "seconds": {"low": 6, "high": 9}},
-        "timeline": [happened(2, "Pending", "begun"), happened(49, "Preflight", "what must hold before holds"),
+        "timeline": [happened(2, "Pending", "started"), happened(49, "Preflight", "all pre-flight checks passed"),
             happened(59, "Closing", "closed")]})
 }
 
@@ -257,7 +259,7 @@ async fn a_run_is_made_where_the_kubeconfig_is_at_home_unless_another_place_is_n
             .objects
             .retain(|path, _| !path.contains("experimentruns"));
         let ended = cluster.run(call);
-        assert_ends(&ended, 0, &["team/pod-delete-", " is made\n"]);
+        assert_ends(&ended, 0, &["team/pod-delete-", " created\n"]);
         let (path, spec) = cluster.runs().remove(0);
         assert!(path.starts_with("namespaces/team/experimentruns/pod-delete-"));
         assert_eq!(spec["experiment"], "pod-delete");
@@ -277,7 +279,7 @@ async fn who_gets_no_answer_is_told_that_the_run_may_be_made_all_the_same() {
             .store()
             .objects
             .retain(|path, _| !path.contains("experimentruns"));
-        let said = " may be made all the same: `firebreak status` tells whether it is";
+        let said = " may have been created despite the error; check with `firebreak status`";
         assert_ends(&cluster.run(call), code, &["team/pod-delete-", said]);
         assert_eq!(cluster.runs().len(), 1);
     }
@@ -291,23 +293,23 @@ async fn what_is_not_there_is_told_with_what_is_called_nearly_so() {
     for (call, said) in [
         (
             &["run", "pod-delte"][..],
-            "there is no SanctionedExperiment team/pod-delte; near it: team/pod-delete\n",
+            "SanctionedExperiment team/pod-delte not found; similar names: team/pod-delete\n",
         ),
         (
             &["run", "db/pod-delete"],
-            "there is no SanctionedExperiment db/pod-delete; near it: team/pod-delete\n",
+            "SanctionedExperiment db/pod-delete not found; similar names: team/pod-delete\n",
         ),
         (
             &["stop", "pod-delete"],
-            "there is no run team/pod-delete; near it: team/pod-delete-17\n",
+            "run team/pod-delete not found; similar names: team/pod-delete-17\n",
         ),
         (
             &["approve", "pod-delete", "--by", "jane"],
-            "there is no run team/pod-delete; near it: team/pod-delete-17\n",
+            "run team/pod-delete not found; similar names: team/pod-delete-17\n",
         ),
         (
             &["run", "team/pod-delete", "-n", "db"],
-            "\"team/pod-delete\" beside --namespace \"db\", expected one namespace\n",
+            "the namespace of \"team/pod-delete\" does not match --namespace \"db\"\n",
         ),
     ] {
         let ended = cluster.run(call);
@@ -339,17 +341,17 @@ async fn who_waits_is_told_what_happens_and_how_it_ends() {
     let ended = cluster.run(&["run", "pod-delete", "--wait"]);
     assert_eq!(ended.code, Some(0), "{}", ended.told());
     let lines: Vec<&str> = ended.out.lines().collect();
-    assert!(lines[0].ends_with(" is made"), "{}", ended.out);
+    assert!(lines[0].ends_with(" created"), "{}", ended.out);
     assert_eq!(
         lines[1],
-        "2026-10-01T10:00:02Z  Pending    begun (after 2s)"
+        "2026-10-01T10:00:02Z  Pending    started (after 2s)"
     );
     let waiting = "  Preflight  NotReady: 2 of 3 members are ready";
     assert!(lines[2].ends_with(waiting), "{}", ended.out);
     assert_eq!(
         lines[3..],
         [
-            "2026-10-01T10:00:49Z  Preflight  what must hold before holds (after 47s)",
+            "2026-10-01T10:00:49Z  Preflight  all pre-flight checks passed (after 47s)",
             "2026-10-01T10:00:59Z  Closing    closed (after 10s)",
             "Passed (Recovered): recovered in 6-9s",
         ]
@@ -375,7 +377,7 @@ async fn on_a_terminal_the_last_line_tells_how_far_it_is_until_it_is_over() {
     let waits = ": NotReady: 2 of 3 members are ready";
     assert!(before.contains(waits), "{}", ended.told());
     assert!(!after.contains(waits), "{}", ended.told());
-    // What that line shows has none of its own.
+    // A check that the progress line shows is not also printed on its own line.
     assert!(!before.contains("Preflight  NotReady"), "{}", ended.told());
 }
 
@@ -400,11 +402,7 @@ async fn each_end_has_an_exit_code_of_its_own() {
         assert_eq!(ended.code, Some(code), "{}", ended.told());
     }
     let missing = cluster.run(&["run", "other", "--wait"]);
-    assert_ends(
-        &missing,
-        5,
-        &["there is no SanctionedExperiment team/other"],
-    );
+    assert_ends(&missing, 5, &["SanctionedExperiment team/other not found"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -416,7 +414,9 @@ async fn who_stops_waiting_is_told_that_the_run_goes_on_and_how_to_end_it() {
     assert_ends(
         &late,
         6,
-        &["is not over after 100ms, and goes on: `firebreak stop team/pod-delete-"],
+        &[
+            "did not finish within 100ms; the run continues: stop it with `firebreak stop team/pod-delete-",
+        ],
     );
     cluster.store().looks = 0;
     cluster
@@ -426,7 +426,10 @@ async fn who_stops_waiting_is_told_that_the_run_goes_on_and_how_to_end_it() {
     let mut child = cluster.child(&call[..3]);
     let begun = Instant::now();
     while cluster.store().looks < 2 {
-        assert!(begun.elapsed() < Duration::from_mins(2), "nobody looks");
+        assert!(
+            begun.elapsed() < Duration::from_mins(2),
+            "the CLI did not poll the run"
+        );
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     let mut kill = Command::new("kill");
@@ -440,7 +443,7 @@ async fn who_stops_waiting_is_told_that_the_run_goes_on_and_how_to_end_it() {
         .unwrap()
         .read_to_string(&mut said)
         .unwrap();
-    let goes_on = "is not waited for any more, and goes on: `firebreak stop team/pod-delete-";
+    let goes_on = "is no longer being followed; the run continues: stop it with `firebreak stop team/pod-delete-";
     assert!(said.contains(goes_on), "{said}");
 }
 
@@ -456,10 +459,10 @@ async fn who_no_longer_reads_is_told_that_the_run_goes_on() {
     let mut told = BufReader::new(child.stdout.take().unwrap());
     let mut line = String::new();
     told.read_line(&mut line).unwrap();
-    assert!(line.ends_with(" is made\n"), "{line}");
+    assert!(line.ends_with(" created\n"), "{line}");
     drop(told);
     let ended: Ended = child.wait_with_output().unwrap().into();
-    let goes_on = "has nobody left who reads of it, and goes on: `firebreak stop team/pod-delete-";
+    let goes_on = "cannot be followed because writing the output failed; the run continues: stop it with `firebreak stop team/pod-delete-";
     assert_ends(&ended, 5, &[goes_on]);
 }
 
@@ -468,18 +471,18 @@ async fn what_is_wanted_of_runs_is_written_down() {
     let cluster = Cluster::start().await;
     cluster.has("pod-delete-17", &looking());
     let stop = cluster.run(&["stop", "team/pod-delete-17", "--reason", "a fire"]);
-    assert_ends(&stop, 0, &["team/pod-delete-17 is being ended\n"]);
+    assert_ends(&stop, 0, &["team/pod-delete-17 is stopping\n"]);
     let stopped = cluster.store().objects["namespaces/team/experimentruns/pod-delete-17"].clone();
     let reason = &stopped["metadata"]["annotations"]["firebreak.dev/stop-reason"];
     assert_eq!(reason, "a fire");
     let approve = cluster.run(&["approve", "pod-delete-17", "--by", "jane"]);
-    assert_ends(&approve, 0, &["team/pod-delete-17 is approved by jane\n"]);
+    assert_ends(&approve, 0, &["team/pod-delete-17 approved by jane\n"]);
     let (_, spec) = cluster.runs().remove(0);
     assert_eq!(
         (&spec["abort"], &spec["approvedBy"]),
         (&json!(true), &json!("jane"))
     );
-    // Whoever comes second finds it stopped, which is what they want.
+    // `stop --all` is idempotent.
     for _ in 0..2 {
         let all = cluster.run(&["stop", "--all", "--reason", "a fire"]);
         assert_ends(&all, 0, &["`kubectl delete emergencystop stop-all`"]);
@@ -503,7 +506,10 @@ async fn everything_is_stopped_also_where_somebody_has_stopped_a_part() {
     assert_ends(
         &status,
         0,
-        &["  nothing in its scope starts", "  nothing starts until"],
+        &[
+            "  new runs in its scope are blocked",
+            "  new runs are blocked until",
+        ],
     );
 }
 
@@ -521,19 +527,19 @@ async fn who_may_only_make_emergency_stops_can_stop_everything_twice() {
 #[tokio::test(flavor = "multi_thread")]
 async fn who_names_no_run_is_told_which_could_be_ended_and_what_is_over_is_not_ended() {
     let cluster = Cluster::start().await;
-    let expected = "nothing is named, expected a run, or --all to end everything";
+    let expected = "specify a run, or --all to stop all runs";
     assert_ends(&cluster.run(&["stop"]), 2, &[&format!("{expected}\n")]);
     cluster.has("pod-delete-16", &over("Passed", "Recovered", ""));
     cluster.has("pod-delete-17", &looking());
-    let open = format!("{expected}; not over: team/pod-delete-17\n");
+    let open = format!("{expected}; unfinished runs: team/pod-delete-17\n");
     assert_ends(&cluster.run(&["stop"]), 2, &[&open]);
     let late = cluster.run(&["stop", "pod-delete-16"]);
-    assert_ends(&late, 0, &["team/pod-delete-16 was over before\n"]);
+    assert_ends(&late, 0, &["team/pod-delete-16 has already finished\n"]);
     let late = cluster.run(&["approve", "pod-delete-16", "--by", "jane"]);
     assert_ends(
         &late,
         2,
-        &["team/pod-delete-16 is over, and waits for nobody"],
+        &["team/pod-delete-16 has already finished and cannot be approved"],
     );
 }
 
@@ -544,7 +550,7 @@ async fn a_cluster_that_cannot_tell_is_named() {
     let server = format!("http://{}", listener.local_addr().unwrap());
     cluster.folder.add("bare", &kubeconfig(&server));
     tokio::spawn(async { axum::serve(listener, Router::<()>::new()).await });
-    // Nobody listens there.
+    // Nothing listens on this port.
     cluster
         .folder
         .add("away", &kubeconfig("http://127.0.0.1:1"));
@@ -556,8 +562,7 @@ async fn a_cluster_that_cannot_tell_is_named() {
         &["run", "drill"],
     ] {
         let run = |config| cluster.run(&[call, &["--kubeconfig", config]].concat());
-        let said =
-            "no answer from the API server of the kubeconfig \"away\" and its current context: ";
+        let said = "no response from the API server of kubeconfig \"away\", current context: ";
         assert_ends(&run("away"), 2, &[said]);
         assert_ends(
             &run("bare"),
@@ -579,9 +584,9 @@ async fn the_status_for_machines_is_as_documented() {
     let report = cluster.run(&["status", "--format", "json"]).json();
     assert_eq!(
         report["runs"][0]["name"], "pod-delete-17",
-        "what is open is first"
+        "unfinished runs must come first"
     );
-    // A part of it cannot be seen.
+    // Also cover the report in which one kind cannot be listed.
     cluster.store().hidden = Some("emergencystops");
     let partly = cluster.run(&["status", "--format", "json"]).json();
     documented((PAGE, "## `status --format json`"), &[], &[report, partly]);
@@ -594,7 +599,7 @@ async fn who_may_not_see_what_is_stopped_sees_the_runs_and_is_told_so() {
     cluster.run(&["stop", "--all"]);
     cluster.store().hidden = Some("emergencystops");
     let status = cluster.run(&["status"]);
-    let said = "EmergencyStops may not be listed: whether anything is stopped is not known";
+    let said = "listing EmergencyStops is forbidden, so active stops cannot be shown";
     assert_ends(&status, 2, &["team/pod-delete-17 ", said]);
     assert!(status.err.contains(said), "{}", status.err);
     let report = cluster.run(&["status", "--format", "json"]);
@@ -647,7 +652,7 @@ async fn who_watches_on_a_terminal_sees_what_is_in_the_place_of_what_was() {
     until("Preflight");
     cluster.has("pod-delete-17", &over("Passed", "Recovered", ""));
     until("Closed");
-    // Its terminal goes with it, and so does who watches there.
+    // Killing `script` closes its terminal, which also ends `status --watch`.
     child.kill().unwrap();
     child.wait().unwrap();
     let (before, _) = shown.split_once("Closed").unwrap();

@@ -1,4 +1,5 @@
-//! What is looked ahead at the terminal: ticks to come, and lists of disaster-recovery scenarios.
+//! `schedule next`, which previews ticks, and `dr`, which processes lists of disaster recovery
+//! scenarios.
 
 use serde_json::{Value, json};
 
@@ -29,14 +30,15 @@ fn a_tick_that_a_change_of_clocks_repeats_is_dropped_and_one_that_it_skips_is_sh
         "30 2 * * * in Europe/Prague\n\
          \x20 2026-10-24T00:30:00Z  Sat 2026-10-24 02:30:00 CEST\n\
          \x20 2026-10-25T00:30:00Z  Sun 2026-10-25 02:30:00 CEST\n\
-         \x20 2026-10-25T01:30:00Z  Sun 2026-10-25 02:30:00 CET  dropped: its time comes a second time when the clock goes back\n\
+         \x20 2026-10-25T01:30:00Z  Sun 2026-10-25 02:30:00 CET  \
+         dropped: the scheduled time repeats when clocks go back\n\
          \x20 2026-10-26T01:30:00Z  Mon 2026-10-26 02:30:00 CET\n"
     );
     let spring = next(&[&zone[..], &["--from", "2027-03-27T12:00:00Z"]].concat());
     assert_eq!(
         spring,
         "30 2 * * * in Europe/Prague\n\
-         \x20 2027-03-28T01:00:00Z  Sun 2027-03-28 03:00:00 CEST  shifted: its time is skipped when the clock goes forward\n\
+         \x20 2027-03-28T01:00:00Z  Sun 2027-03-28 03:00:00 CEST  shifted: the scheduled time is skipped when clocks go forward\n\
          \x20 2027-03-29T00:30:00Z  Mon 2027-03-29 02:30:00 CEST\n\
          \x20 2027-03-30T00:30:00Z  Tue 2027-03-30 02:30:00 CEST\n"
     );
@@ -76,7 +78,8 @@ fn the_ticks_of_an_experiment_are_those_of_its_schedules() {
     assert_eq!(report["schedules"][0]["experiment"], "db/drill");
 }
 
-/// A StatefulSet, an experiment on it at ten and at two, and policies that close at two and for others at ten.
+/// Creates a StatefulSet, an experiment on it at 10:00 and 13:55, and two policies. One has a
+/// blackout from 14:00. The other has one that covers 10:00, but protects another namespace.
 fn month_end() -> Folder {
     let ledger = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: ledger, namespace: db}\n\
         spec: {replicas: 3, template: {metadata: {labels: {app: ledger}}, spec: {containers: []}}}\n";
@@ -127,7 +130,8 @@ fn ticks_that_a_window_of_a_policy_closes_are_told_with_both() {
          db/drill: 55 13 * * * in UTC\n\
          \x20 2026-11-29T13:55:00Z  Sun 2026-11-29 13:55:00 UTC\n\
          \x20 2026-11-30T13:55:00Z  Mon 2026-11-30 13:55:00 UTC  \
-         skipped: it may still run at 2026-11-30T14:00:00Z, blackout month-end, by policy ours\n",
+         skipped: the experiment may still be running at 2026-11-30T14:00:00Z, \
+         blackout month-end (policy ours)\n",
         "{}",
         ended.told()
     );
@@ -145,9 +149,9 @@ fn what_it_is_aimed_at_is_not_known_without_a_cluster_and_every_window_counts() 
     ];
     let ended = folder.run(&[&call[..], &FROM].concat());
     for said in [
-        "StatefulSet db/ledger is not in the cluster, so that the windows of every policy are held against it\n",
-        "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z, by policy theirs\n",
-        "13:55:00 UTC  may be skipped: it may still run at 2026-11-30T14:00:00Z, blackout month-end, by policy ours\n",
+        "StatefulSet db/ledger does not exist, so the windows of every policy are applied\n",
+        "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n",
+        "13:55:00 UTC  may be skipped: the experiment may still be running at 2026-11-30T14:00:00Z, blackout month-end (policy ours)\n",
     ] {
         assert!(ended.out.contains(said), "{}", ended.told());
     }
@@ -161,7 +165,7 @@ fn what_it_is_aimed_at_is_not_known_without_a_cluster_and_every_window_counts() 
     ];
     let ended = folder.run(&[&bare[..], &FROM].concat());
     assert!(!ended.out.contains("every policy"), "{}", ended.told());
-    let said = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z, by policy theirs\n";
+    let said = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n";
     assert!(ended.out.contains(said), "{}", ended.told());
 }
 
@@ -188,7 +192,7 @@ fn the_ticks_for_machines_are_as_documented() {
 #[test]
 fn what_is_no_schedule_is_refused() {
     for (text, zone, why) in [
-        ("0 10 31 2 *", "UTC", "no day fits it"),
+        ("0 10 31 2 *", "UTC", "matches no date"),
         ("0 10 * *", "UTC", "4 fields"),
         ("0 10 * * *", "Europe/Prag", "Europe/Prag"),
     ] {
@@ -207,8 +211,9 @@ fn files_without_schedules_or_scenarios_are_refused() {
     let folder = Folder::with(&[("drill.yaml", drill), ("list.json", "{\"scenarios\": []}")]);
     let import = ["dr", "import", "list.json", "--namespace", "db"];
     let import = [&import[..], &["--database", "Cluster/pg"]].concat();
-    let schedule = "no schedule in drill.yaml, expected a SanctionedExperiment with `schedules`";
-    let scenario = "list.json: no scenario, expected a list of them";
+    let schedule =
+        "no schedule found in drill.yaml: expected a SanctionedExperiment with `schedules`";
+    let scenario = "list.json: expected a list with at least one scenario";
     for (call, why) in [
         (&["schedule", "next", "drill.yaml"][..], schedule),
         (&["dr", "coverage", "list.json", "drill.yaml"], scenario),
@@ -220,7 +225,7 @@ fn files_without_schedules_or_scenarios_are_refused() {
     }
 }
 
-/// A scenario as a team would write it, with changes.
+/// Returns a typical scenario, with the fields in `changes` overridden.
 fn scenario(name: &str, changes: &[(&str, Value)]) -> Value {
     let mut scenario = json!({
         "scenario": name, "primary_recovery_method": "the operator", "alternate_fallback": "restore",
@@ -253,7 +258,7 @@ fn dr(list: &Value, arguments: &[&str]) -> Ended {
 
 #[test]
 fn a_list_that_keeps_its_rules_has_no_findings() {
-    // People write durations in many ways.
+    // Durations may be written in several styles.
     let spaced = vec![
         ("mttr_expected", json!("2 m")),
         ("rto_target", json!("< 90 s")),
@@ -278,24 +283,24 @@ fn one(changes: &[(&str, Value)]) -> Value {
     scenario("Single MySQL pod failure", changes)
 }
 
-/// Lists of one scenario that break a rule about test files or words, and what is said to that.
+/// Returns scenarios with an invalid test file or enum value, each with the expected finding.
 fn broken_words() -> Vec<(Value, &'static str)> {
     vec![
         (
             off(json!("test_dr_region_loss.py")),
-            "error: [0].test_file: a file, though its test is not enabled; expected null",
+            "error: [0].test_file: must be null when test_enabled is false",
         ),
         (
             one(&[("test_file", Value::Null)]),
-            "error: [0].test_file: absent, though its test is enabled",
+            "error: [0].test_file: required when test_enabled is true",
         ),
         (
             one(&[("test_file", json!("mysql.py"))]),
-            "expected test_dr_<scenario>.py, here test_dr_single_mysql_pod_failure.py",
+            "expected the form test_dr_<scenario>.py, here test_dr_single_mysql_pod_failure.py",
         ),
         (
             one(&[("test_file", json!("test_dr_other.py"))]),
-            "warning: [0].test_file: \"test_dr_other.py\", though",
+            "warning: [0].test_file: \"test_dr_other.py\" does not match the scenario name",
         ),
         (
             one(&[("likelihood", json!("Often"))]),
@@ -308,32 +313,33 @@ fn broken_words() -> Vec<(Value, &'static str)> {
     ]
 }
 
-/// The same of numbers and times, and of what is not known.
+/// Returns scenarios with an invalid number, duration or string, or an unknown field or chaos type,
+/// each with the expected finding.
 fn broken_numbers() -> Vec<(Value, &'static str)> {
     vec![
         (
             one(&[("mttr_seconds", json!("120"))]),
-            "error: [0].mttr_seconds: \"120\", expected a whole number above zero",
+            "error: [0].mttr_seconds: \"120\", expected a positive integer",
         ),
         (
             one(&[("poll_interval", json!(120))]),
-            "error: [0].poll_interval: 120, expected less than mttr_seconds, 120",
+            "error: [0].poll_interval: 120, expected less than mttr_seconds (120)",
         ),
         (
             one(&[("chaos_interval", json!(61))]),
-            "error: [0].chaos_interval: 61, expected at most total_chaos_duration, 60",
+            "error: [0].chaos_interval: 61, expected at most total_chaos_duration (60)",
         ),
         (
             one(&[("mttr_expected", json!("10 minutes"))]),
-            "warning: [0].mttr_seconds: 120s, and mttr_expected is 600s",
+            "warning: [0].mttr_seconds: 120s differs from mttr_expected (600s)",
         ),
         (
             one(&[("rto_target", json!("soon"))]),
-            "warning: [0].rto_target: \"soon\" is no duration",
+            "warning: [0].rto_target: \"soon\" is not a duration",
         ),
         (
             one(&[("test_descripton", json!("x"))]),
-            "warning: [0].test_descripton: no field that is known",
+            "warning: [0].test_descripton: unknown field",
         ),
         (
             one(&[("chaos_type", json!("disk-loss"))]),
@@ -341,7 +347,7 @@ fn broken_numbers() -> Vec<(Value, &'static str)> {
         ),
         (
             one(&[("test_description", json!(" "))]),
-            "error: [0].test_description: \" \", expected a text",
+            "error: [0].test_description: \" \", expected a non-empty string",
         ),
     ]
 }
@@ -352,7 +358,7 @@ fn each_rule_that_is_broken_is_told_with_its_place() {
         let ended = dr(&json!([row]), &["validate", "list.json"]);
         assert!(
             ended.out.contains(expected),
-            "{expected:?} is not in {}",
+            "{expected:?} not found in {}",
             ended.told()
         );
         let failed = expected.contains("warning");
@@ -360,7 +366,11 @@ fn each_rule_that_is_broken_is_told_with_its_place() {
     }
     let twice = json!([one(&[]), one(&[])]);
     let ended = dr(&twice, &["validate", "list.json"]);
-    assert!(ended.out.contains("the same as at [0]"), "{}", ended.told());
+    assert!(
+        ended.out.contains("duplicates the scenario at [0]"),
+        "{}",
+        ended.told()
+    );
     assert!(ended.out.contains("list.json:"), "{}", ended.told());
 }
 
@@ -371,7 +381,10 @@ fn no_experiment_of_a_list_has_the_name_of_another_or_none() {
     let list = names.map(|name| scenario(&name, &[]));
     let ended = dr(&json!(list), &["validate", "list.json"]);
     assert_eq!(ended.code, Some(1), "{}", ended.told());
-    for expected in ["as that of [0]", "expected a letter from a to z"] {
+    for expected in [
+        "collides with that of [0]",
+        "expected at least one letter from a to z",
+    ] {
         assert!(ended.out.contains(expected), "{}", ended.told());
     }
 }
@@ -387,14 +400,14 @@ fn tests_and_scenarios_belong_together() {
     assert!(
         ended
             .out
-            .contains("\"test_dr_ingressvip_failure.py\" is not there"),
+            .contains("\"test_dr_ingressvip_failure.py\" does not exist"),
         "{}",
         ended.told()
     );
     assert!(
         ended
             .out
-            .contains("\"test_dr_forgotten.py\" belongs to no scenario"),
+            .contains("\"test_dr_forgotten.py\" is not referenced by any scenario"),
         "{}",
         ended.told()
     );
@@ -476,7 +489,7 @@ fn coverage_tells_the_gravest_first_and_why_others_are_not_automated() {
         ended.out
     );
     assert!(
-        lines[1].contains("exercised by nothing here"),
+        lines[1].contains("marked as automated, but no experiment exercises it"),
         "{}",
         ended.out
     );
@@ -486,7 +499,7 @@ fn coverage_tells_the_gravest_first_and_why_others_are_not_automated() {
             "",
             "     pxc                                       exercised in 0 of 2",
             "",
-            "0 of 2 scenarios are exercised (0 %), 1 are automated by their list"
+            "0 of 2 scenarios are exercised (0 %), 1 are marked as automated"
         ]
     );
 }
@@ -510,16 +523,16 @@ fn where_nothing_may_be_lost_rows_are_written_and_read_again() {
     };
     let known = imported("PerconaXtraDBCluster", "None (synchronous)");
     for said in [
-        "# Its probes log in with the Secret firebreak-probe beside it.\n",
+        "# The probes log in with the Secret firebreak-probe in the same namespace.\n",
         "mode: WriteThenRead",
         "host: pxc-haproxy.db.svc.cluster.local",
         "firebreak.dev/components: pxc",
     ] {
-        assert!(known.contains(said), "{said:?} is not in {known}");
+        assert!(known.contains(said), "{said:?} not found in {known}");
     }
     let other = imported("PerconaServerMySQL", "zero");
     assert!(
-        other.contains("# Nothing may be lost, and nothing checks that"),
+        other.contains("# This scenario allows no data loss, but no probe checks that"),
         "{other}"
     );
     let some = imported("PerconaXtraDBCluster", "up to 60 seconds");
@@ -558,8 +571,8 @@ fn with_a_cluster_only_what_the_guard_would_admit_is_imported() {
     assert!(ended.out.contains(denied), "{}", ended.out);
     let absent = ["--database", "PerconaXtraDBCluster/other"];
     let ended = dr(&list, &[&call[..], &absent].concat());
-    let why = "PerconaXtraDBCluster percona/other is not in the cluster";
+    let why = "PerconaXtraDBCluster percona/other does not exist";
     assert!(ended.out.contains(why), "{}", ended.told());
-    let elsewhere = "; --target single_mysql_pod_failure=KIND/NAME aims it at something else";
+    let elsewhere = "; use --target single_mysql_pod_failure=KIND/NAME to choose another target";
     assert!(ended.out.contains(elsewhere), "{}", ended.told());
 }

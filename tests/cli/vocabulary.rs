@@ -1,5 +1,5 @@
-//! The words that hashed names keep are those that the program compares with: gathered from its own
-//! source, so that no table is ever longer than they are.
+//! Pseudonymization must preserve the words that firebreak compares objects with. The list is
+//! collected from the source code, so it cannot fall behind the tables there.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use regex::Regex;
 
 use crate::support::source::{Source, root, rust, source};
 
-/// Where objects are compared with texts.
+/// Directories whose code compares objects with string literals.
 const COMPARING: [&str; 5] = [
     "src/calendar",
     "src/fault",
@@ -16,7 +16,7 @@ const COMPARING: [&str; 5] = [
     "src/run",
 ];
 
-/// More of the same, each in one file.
+/// Individual files that also compare objects with string literals.
 const BESIDE: [&str; 4] = [
     "src/object/mod.rs",
     "src/request.rs",
@@ -24,10 +24,10 @@ const BESIDE: [&str; 4] = [
     "src/selector_text.rs",
 ];
 
-/// Where enumerations are whose names are written into objects.
+/// Directories with enums whose variant names are written into objects.
 const NAMING: [&str; 4] = ["src/blast", "src/fault", "src/inventory", "src/policy"];
 
-/// A file without its tests and without what is said about the code.
+/// Returns the code of a file without its tests and comments.
 fn code(file: &Source) -> String {
     let lines = file.lines().map(|(_, line)| line);
     let lines = lines.take_while(|line| *line != "#[cfg(test)]");
@@ -39,8 +39,8 @@ fn is_product(file: &Source) -> bool {
     !file.path.ends_with("tests.rs") && !file.path.ends_with("fixture.rs")
 }
 
-/// Texts that something may be compared with. Those of several words are said to people, but for
-/// states that begin with a capital.
+/// Returns the string literals that may be used in comparisons. Literals of several words are taken
+/// to be messages and are dropped, unless they start with a capital letter, as some states do.
 fn literals(code: &str) -> Vec<String> {
     let literal = Regex::new(r##"(?s)r#"(.*?)"#|"((?:[^"\\]|\\.)*)""##);
     let literal = literal.unwrap();
@@ -62,7 +62,8 @@ fn variants(code: &str) -> Vec<String> {
     found.map(|it| it[1].to_owned()).collect()
 }
 
-/// The words of a text; numbers and single letters stay anyway.
+/// Splits a string into lower-case words. Numbers and single letters are dropped, because they are
+/// never hashed.
 fn words(text: &str) -> impl Iterator<Item = String> {
     let words = text.split(|it: char| !it.is_ascii_alphanumeric());
     let words =
@@ -96,6 +97,6 @@ fn the_words_that_stay_are_those_that_objects_are_compared_with() {
     assert!(words.len() > 800, "{}", words.len());
     assert!(
         source(path).text == text,
-        "{path}: not the words of the source; UPDATE=1 writes them"
+        "{path} is out of date; run with UPDATE=1 to regenerate it"
     );
 }

@@ -1,4 +1,4 @@
-//! The documentation matches the product.
+//! Tests that the documentation matches the product.
 
 pub(crate) mod pages;
 pub(crate) mod policies;

@@ -1,5 +1,5 @@
-//! Pages for whoever runs firebreak and has not seen its source: what they quote is what the program says, every
-//! right is explained, and every command is one.
+//! Documentation for operators who have not read the source: quoted messages exist in the code,
+//! every RBAC rule is explained, and every command is valid.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,39 +18,42 @@ use crate::support::source::{root, rust, source};
 const MESSAGES: &str = "docs/troubleshooting.md";
 const RIGHTS: &str = "docs/security.md";
 
-/// What a line quotes as code.
+/// Returns the inline code spans of a line.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
     line.split('`').skip(1).step_by(2)
 }
 
-/// The cells of each row of the table that follows a mark. An empty first cell stands for the one above it.
+/// Returns the rows of the table that follows `mark`. An empty first cell repeats the one above it.
 fn table(page: &str, mark: &str) -> Vec<[String; 3]> {
     let page = source(page).text;
-    let (_, table) = page.split_once(mark).expect("a mark");
-    let (table, _) = table.split_once("<!-- end -->").expect("its end");
+    let (_, table) = page.split_once(mark).expect("page has the start marker");
+    let (table, _) = table
+        .split_once("<!-- end -->")
+        .expect("page has the end marker");
     let mut rows: Vec<[String; 3]> = Vec::new();
     for line in table.trim().lines().skip(2) {
         let mut cells = line.split('|').skip(1).map(|it| it.trim().to_owned());
-        let mut row = [(); 3].map(|()| cells.next().expect("a cell"));
+        let mut row = [(); 3].map(|()| cells.next().expect("row has three cells"));
         if row[0].is_empty() {
-            row[0].clone_from(&rows.last().expect("a row above")[0]);
+            row[0].clone_from(&rows.last().expect("first row has a first cell")[0]);
         }
         rows.push(row);
     }
     rows
 }
 
-/// Fails with what is on a page and not in the program, and the other way round.
+/// Asserts that the page and the code have the same entries, and lists the differences otherwise.
 fn same(page: &str, shown: &BTreeSet<[String; 2]>, known: &BTreeSet<[String; 2]>) {
     let missing: Vec<_> = known.difference(shown).collect();
     let gone: Vec<_> = shown.difference(known).collect();
     assert!(
         missing.is_empty() && gone.is_empty(),
-        "{page}: no row for {missing:#?}, and there is no such thing as {gone:#?}"
+        "{page}: missing rows for {missing:#?}, stale rows for {gone:#?}"
     );
 }
 
-/// The texts of the program and of the API server in our tests: `…` for whatever is put in.
+/// Returns the source of `src` and of the cluster tests, which quote the API server, with each
+/// format placeholder replaced by `…`.
 fn written() -> String {
     let joined = Regex::new(r"\\\n\s*").unwrap();
     let put_in = Regex::new(r"\{[^{}\n]*\}").unwrap();
@@ -65,21 +68,29 @@ fn written() -> String {
 #[test]
 fn every_message_that_is_explained_is_one_that_is_said() {
     let (page, written) = (source(MESSAGES).text, written());
-    let (tables, _) = page.split_once("\n## Why a run").expect("its end");
+    let (tables, _) = page
+        .split_once("\n## Why a run")
+        .expect("page has the section on run outcomes");
     let rows = tables.lines().filter(|line| line.starts_with("| `"));
     let messages = rows.filter_map(|row| row.split(" | ").next());
     let messages: Vec<&str> = messages.flat_map(quoted).collect();
     assert!(messages.len() > 30, "{messages:?}");
     let gone = messages.iter().filter(|it| !written.contains(**it));
     let gone: Vec<_> = gone.collect();
-    assert!(gone.is_empty(), "{MESSAGES}: nobody says {gone:#?}");
+    assert!(
+        gone.is_empty(),
+        "{MESSAGES} quotes messages that are not in the source: {gone:#?}"
+    );
 }
 
-/// Why runs are aborted has a page of its own.
+/// Abort reasons are documented on a separate page.
 #[test]
 fn every_way_in_which_a_run_ends_is_explained() {
     let source = source("src/telemetry/metrics/zero_init.rs").text;
-    let (_, ends) = source.split_once("const ENDS").expect("how runs end");
+    // The table of outcomes and their reasons is the only constant of this type.
+    let (_, ends) = source
+        .split_once(": &[(&str, &[&str])] = ")
+        .expect("source defines the table of run outcomes");
     let ending = Regex::new(r#"\(\s*"(\w+)",\s*&\[([^\]]*)\]"#).unwrap();
     let reason = Regex::new(r#""(\w+)""#).unwrap();
     let mut known = BTreeSet::new();
@@ -96,14 +107,14 @@ fn every_way_in_which_a_run_ends_is_explained() {
     same(MESSAGES, &shown.collect(), &known);
 }
 
-/// What pages of the runbook read of our kinds: how kubectl calls them, and where they are defined.
+/// firebreak resources that the runbook reads: the kubectl arguments, and the name of the CRD file.
 const READ: [(&str, &str); 3] = [
     ("get run ", "experimentruns"),
     ("get sanctionedexperiment ", "sanctionedexperiments"),
     ("get emergencystops ", "emergencystops"),
 ];
 
-/// kubectl prints nothing for a field that there is not.
+/// kubectl silently prints nothing for a field that does not exist.
 #[test]
 fn every_field_that_the_runbook_reads_is_one() {
     let field = Regex::new(r"\.(?:status|spec)(?:\.\w+|\[\*\])*").unwrap();
@@ -130,10 +141,10 @@ fn every_field_that_the_runbook_reads_is_one() {
     assert!(read > 15, "{read} fields");
 }
 
-/// Roles with a rule for every kind that is watched.
+/// Roles that have a rule for every watched kind.
 const WATCHING: [&str; 2] = ["firebreak-watch", "firebreak-viewer"];
 
-/// A role as the page names it, with how far it reaches.
+/// Formats a role and its scope as the page does.
 fn role(role: &Value, all: &[Value]) -> String {
     let name = word(&role["metadata"]["name"]);
     let is_bound = role["metadata"]["labels"][AGGREGATE] == "true"
@@ -146,7 +157,7 @@ fn role(role: &Value, all: &[Value]) -> String {
     format!("`{name}`{reach}")
 }
 
-/// A rule as the page writes it.
+/// Formats an RBAC rule as the page does.
 fn rule(rule: &Value, role: &Value) -> String {
     let (verbs, resources) = (texts(&rule["verbs"]).join(", "), texts(&rule["resources"]));
     let watching = WATCHING.contains(&word(&role["metadata"]["name"]));
@@ -181,7 +192,7 @@ fn every_right_is_explained_and_no_other() {
     same(RIGHTS, &shown.collect(), &known);
 }
 
-/// The page has the first rule of a role taken away.
+/// The page removes the rule by its index, 0.
 #[test]
 fn the_right_that_may_be_taken_away_is_the_first_of_its_role() {
     let page = source(RIGHTS).text;
@@ -191,7 +202,8 @@ fn the_right_that_may_be_taken_away_is_the_first_of_its_role() {
     let mut roles = all.iter();
     let role =
         roles.find(|it| it["metadata"]["name"] == "firebreak-webhooks" && it["rules"].is_array());
-    let resources = texts(&role.expect("the role")["rules"][0]["resources"]);
+    let resources =
+        texts(&role.expect("ClusterRole firebreak-webhooks exists")["rules"][0]["resources"]);
     assert_eq!(
         resources,
         [
@@ -201,7 +213,7 @@ fn the_right_that_may_be_taken_away_is_the_first_of_its_role() {
     );
 }
 
-/// What a page quotes as code, in its lines and in its blocks of commands.
+/// Returns the inline code spans of a page and the lines of its `sh` blocks.
 fn code(page: &str) -> Vec<&str> {
     let (mut found, mut block) = (Vec::new(), None);
     for line in page.lines() {
@@ -216,7 +228,8 @@ fn code(page: &str) -> Vec<&str> {
     found
 }
 
-/// With a selector kubectl shows ten lines of each pod, however long ago it is asked for.
+/// With a selector, `kubectl logs` shows only ten lines per pod by default, regardless of
+/// `--since`.
 #[test]
 fn logs_that_are_asked_for_are_shown_whole() {
     let pages = pages();
@@ -234,10 +247,10 @@ fn every_command_is_one_and_every_file_in_it_is_there() {
     let pages = pages();
     let code: BTreeSet<&str> = pages.iter().flat_map(|page| code(&page.text)).collect();
     let (mut own, mut files) = (0, 0);
-    // With `…` in it, it is a message.
+    // A snippet that contains `…` is a message, not a command.
     for command in code.into_iter().filter(|it| !it.contains('…')) {
         if let Some(arguments) = command.strip_prefix("firebreak ") {
-            // What the shell does with its output is not for the program.
+            // Strip pipes and redirections.
             let ends = [" | ", " > "]
                 .into_iter()
                 .filter_map(|it| arguments.find(it));

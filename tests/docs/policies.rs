@@ -14,7 +14,7 @@ fn path(name: &str) -> PathBuf {
         .join(name)
 }
 
-/// What may stand in a field, in a few words.
+/// Returns a short description of the type of a field.
 fn kind(schema: &Value) -> String {
     if let Some(words) = schema["enum"].as_array() {
         if words.len() > 6 {
@@ -61,13 +61,13 @@ fn rows(page: &mut String, path: &str, schema: &Value) {
 }
 
 fn generated() -> String {
-    let mut page = "# Policies, field by field\n\n\
-        Start from [an example](../README.md#write-a-policy) or [a policy that is shipped]\
-        (../policies/default.md): no field is needed unless this page says `required`. What each \
-        violation means is in [checks.md](checks.md).\n\n\
-        Times are RFC 3339, durations `90s`, `10m`, `1h30m`. An unknown field is an error. \
-        `kubectl explain blastradiuspolicy.spec` shows the same. This page is generated from the \
-        types in `src/policy`.\n"
+    let mut page = "# Field reference\n\n\
+        To get started, see [Writing policies](policies.md) or copy \
+        [a built-in policy](../policies/default.md). Fields are optional unless marked `required`. \
+        [checks.md](checks.md) explains each violation.\n\n\
+        Timestamps use RFC 3339, and durations are written like `90s`, `10m` or `1h30m`. Unknown \
+        fields are rejected. `kubectl explain blastradiuspolicy.spec` shows the same descriptions. \
+        This page is generated from the types in `src/policy`.\n"
         .to_owned();
     for crd in crds() {
         for version in crd.spec.versions {
@@ -75,7 +75,7 @@ fn generated() -> String {
             let spec = &schema["properties"]["spec"];
             let text = spec["description"].as_str().unwrap();
             write!(page, "\n## {}\n\n{text}\n\n", crd.spec.names.kind).unwrap();
-            page.push_str("| field of `spec` | type | meaning |\n|---|---|---|\n");
+            page.push_str("| Field of `spec` | Type | Description |\n|---|---|---|\n");
             rows(&mut page, "", spec);
         }
     }
@@ -96,7 +96,7 @@ fn the_policy_reference_is_as_generated() {
     let stored = fs::read_to_string(path("policies.md")).unwrap_or_default();
     assert!(
         stored == generated,
-        "docs/policies.md is not as generated; UPDATE=1 rewrites it"
+        "docs/policies.md is out of date; run with UPDATE=1 to regenerate it"
     );
 }
 
@@ -114,11 +114,11 @@ fn every_reason_is_explained_and_nothing_else() {
     for (reason, (name, text)) in Reason::ALL.iter().zip(sections) {
         assert!(
             text.trim_start().starts_with(reason.meaning().trim()),
-            "{name} does not begin with its meaning"
+            "section {name} does not start with the description of the reason"
         );
         assert!(
             text.contains("*Why") && text.contains("*Fix:*"),
-            "{name} lacks a why or a fix"
+            "section {name} lacks *Why* or *Fix*"
         );
         assert_eq!(
             text.contains("*Why (always):*"),

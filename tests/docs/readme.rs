@@ -1,9 +1,10 @@
-//! The README does what it says: its commands are run and their output is compared. So are those of pages
-//! that are written alike.
+//! Runs the commands in the README and in similar pages, and compares their output with what the
+//! page shows.
 //!
-//! A `sh` block holds commands; a `text` block right behind it, the output of the last one. In a
-//! `console` block commands begin with `$ `, and what follows is their output. A line `...` in an
-//! output stands for any lines. Commands that need a cluster are not run; the files they name exist.
+//! A `sh` block contains commands, and a `text` block directly after it contains the output of the
+//! last one. In a `console` block, commands start with `$ ` and are followed by their output. A
+//! line `...` in the output matches any number of lines. Commands that need a cluster are not run,
+//! but the files that they name must exist.
 
 use std::process::{Command, Stdio};
 
@@ -11,7 +12,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 use crate::support::source::{root, source};
 
-/// A command of the README and the output shown for it.
+/// A documented command and the output shown for it.
 #[derive(Debug, PartialEq)]
 struct Example {
     command: String,
@@ -68,7 +69,7 @@ fn as_many_examples_and_recorded_answers_are_there_as_the_readme_says() {
 /// Runs every command of a page.
 fn holds(page: &str) {
     let examples = examples(&source(page).text);
-    assert!(!examples.is_empty(), "no command found");
+    assert!(!examples.is_empty(), "page has no commands");
     let wrong: Vec<String> = examples.iter().filter_map(|e| check(e).err()).collect();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n\n"));
 }
@@ -116,7 +117,7 @@ fn a_command_that_cannot_be_checked_is_refused() {
     assert_eq!(check("kubectl apply -f Cargo.toml"), Ok(()));
 }
 
-/// The commands of a page, in order.
+/// Returns the commands of a page, in order.
 fn examples(markdown: &str) -> Vec<Example> {
     let mut found: Vec<Example> = Vec::new();
     let mut behind_commands = false;
@@ -125,7 +126,10 @@ fn examples(markdown: &str) -> Vec<Example> {
             "sh" => found.extend(commands(&block.text)),
             "console" => found.extend(console(&block.text)),
             "text" if behind_commands && block.follows => {
-                found.last_mut().expect("a command").output = Some(block.text);
+                found
+                    .last_mut()
+                    .expect("output block follows a command")
+                    .output = Some(block.text);
             }
             _ => {}
         }
@@ -134,11 +138,11 @@ fn examples(markdown: &str) -> Vec<Example> {
     found
 }
 
-/// A fenced block.
+/// A fenced code block.
 struct Block {
     language: String,
     text: String,
-    /// Whether another fenced block stands right above it.
+    /// Whether this block directly follows another fenced block.
     follows: bool,
 }
 
@@ -163,7 +167,8 @@ fn blocks(markdown: &str) -> Vec<Block> {
     found
 }
 
-/// The commands of a `sh` block: one a line, unless the line ends with a backslash, and up to a comment.
+/// Returns the commands of a `sh` block, one per line. Joins lines that end with a backslash, and
+/// strips comments.
 fn commands(text: &str) -> Vec<Example> {
     let joined = text.replace("\\\n", " ");
     let lines = joined.lines().filter_map(|line| line.split(" #").next());
@@ -177,7 +182,7 @@ fn commands(text: &str) -> Vec<Example> {
         .collect()
 }
 
-/// The commands of a `console` block with what they print.
+/// Returns the commands of a `console` block with their output.
 fn console(text: &str) -> Vec<Example> {
     let mut found: Vec<Example> = Vec::new();
     for line in text.lines() {
@@ -192,7 +197,7 @@ fn console(text: &str) -> Vec<Example> {
     found
 }
 
-/// Runs what can be run here, and looks whether the rest names what exists.
+/// Runs a firebreak command. For other commands, checks that the targets and files they name exist.
 fn check(example: &Example) -> Result<(), String> {
     let command = example.command.as_str();
     let first = command.split(" | ").next().unwrap_or(command);
@@ -211,13 +216,11 @@ fn check(example: &Example) -> Result<(), String> {
         | ["git", "clone", ..]
         | ["cd", _]
         | ["cargo", "install", "--path", "."] => Ok(()),
-        _ => Err(format!(
-            "`{command}`: this test does not know how to check it"
-        )),
+        _ => Err(format!("`{command}`: this test cannot check this command")),
     }
 }
 
-/// Commands of the program that need a cluster: they are parsed here, and go no further.
+/// Subcommands that need a cluster. Their arguments are only parsed.
 const LIVE: [&str; 2] = ["run", "status"];
 
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
@@ -238,12 +241,12 @@ fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String
         (Some(0..=2), Some(shown)) if matches(shown, &printed) => Ok(()),
         (Some(0), None) => Ok(()),
         (code, _) => Err(format!(
-            "`{command}` ended with {code:?} and printed\n{printed}"
+            "`{command}` exited with {code:?} and printed\n{printed}"
         )),
     }
 }
 
-/// The words of a command line; quotes keep one together.
+/// Splits a command line into arguments at spaces outside quotes.
 pub(crate) fn words(line: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut quote = None;
@@ -252,7 +255,7 @@ pub(crate) fn words(line: &str) -> Vec<String> {
             '\'' | '"' if quote.is_none() => quote = Some(c),
             _ if quote == Some(c) => quote = None,
             ' ' if quote.is_none() => words.push(String::new()),
-            _ => words.last_mut().expect("a word").push(c),
+            _ => words.last_mut().expect("list is never empty").push(c),
         }
     }
     words.retain(|word| !word.is_empty());
@@ -268,7 +271,7 @@ fn is_target(target: &str) -> Result<(), String> {
         .ok_or_else(|| format!("`make {target}`: the Makefile has no such target"))
 }
 
-/// A word that looks like a file of the project must be one.
+/// Checks that an argument that looks like a path in the repository exists.
 fn exists(word: &str) -> Result<(), String> {
     let foreign = word.contains("://") || word.contains('=');
     let foreign = foreign || !(word.contains('/') || word.contains(".yaml"));
@@ -278,7 +281,7 @@ fn exists(word: &str) -> Result<(), String> {
     Err(format!("`{word}` does not exist"))
 }
 
-/// Whether `printed` is what was shown, where `...` stands for any lines, also none.
+/// Whether `printed` matches `shown`, in which a line `...` matches zero or more lines.
 fn matches(shown: &str, printed: &str) -> bool {
     let mut rest: Vec<&str> = printed.trim_end().lines().map(str::trim_end).collect();
     let shown: Vec<&str> = shown.trim_end().lines().map(str::trim_end).collect();

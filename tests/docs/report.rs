@@ -1,5 +1,5 @@
-//! `docs/report.md` describes every field of the reports, with its type, and shows what is written.
-//! `UPDATE=1` rewrites what it shows.
+//! `docs/report.md` documents every field of the JSON reports with its type, and shows real output.
+//! `UPDATE=1` rewrites that output.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,31 +10,34 @@ use crate::support::command::{Ended, program};
 use crate::support::shop::shop;
 use crate::support::source::{root, source};
 
-/// The page of reports.
+/// Path of the page that documents the reports.
 pub(crate) const PAGE: &str = "docs/report.md";
 
-/// Whatever writes a report.
+/// Subcommands whose reports are checked in this file.
 const VERBS: [&str; 3] = ["check", "plan", "plan --backup"];
 
-/// Type by field, as the table below a heading tells.
+/// Returns the type of each field, from the table under `heading`.
 fn table(heading: &str) -> BTreeMap<String, String> {
     table_of(PAGE, heading)
 }
 
 fn table_of(page: &str, heading: &str) -> BTreeMap<String, String> {
     let page = source(page).text;
-    let (_, section) = page.split_once(heading).expect("the heading");
-    let section = section.split("\n## ").next().expect("a section");
+    let (_, section) = page.split_once(heading).expect("page has the heading");
+    let section = section
+        .split("\n## ")
+        .next()
+        .expect("heading has a section");
     let rows = section.lines().filter_map(|line| line.strip_prefix("| `"));
     let cells = rows.map(|row| {
-        let (field, rest) = row.split_once("` | ").expect("a field");
-        let (kind, _) = rest.split_once(" | ").expect("a type");
+        let (field, rest) = row.split_once("` | ").expect("row has a field cell");
+        let (kind, _) = rest.split_once(" | ").expect("row has a type cell");
         (field.to_owned(), kind.to_owned())
     });
     cells.collect()
 }
 
-/// Every field of a report below `path`, with the types of its values. A map is left whole.
+/// Collects every field under `path` with the types of its values. Does not descend into maps.
 fn fields(path: &str, object: &Map<String, Value>, found: &mut BTreeMap<String, BTreeSet<String>>) {
     for (key, value) in object {
         let field = if path.is_empty() {
@@ -82,7 +85,7 @@ fn fits(kind: &str, documented: &str) -> bool {
         || (kind == "list" && documented.starts_with("list of"))
 }
 
-/// What the command writes about the examples, about a chart, and about what cannot be read.
+/// Returns the reports of a subcommand for the examples, for a chart, and for an unreadable input.
 fn reports(verb: &str) -> Vec<Value> {
     let json = ["--format", "json"];
     let verb: Vec<&str> = verb.split(' ').collect();
@@ -102,7 +105,8 @@ fn reports(verb: &str) -> Vec<Value> {
     ]
 }
 
-/// Holds reports against the table below a heading of a page; what is `foreign` is described elsewhere.
+/// Asserts that the reports match the table under a heading of a page. Fields that start with one
+/// of `ignored_prefixes` are documented elsewhere.
 pub(crate) fn documented((page, heading): (&str, &str), foreign: &[&str], reports: &[Value]) {
     let documented = table_of(page, heading);
     let mut found = BTreeMap::new();
@@ -125,7 +129,7 @@ pub(crate) fn documented((page, heading): (&str, &str), foreign: &[&str], report
         .collect();
     assert!(
         never.is_empty(),
-        "{heading}: documented but never written: {never:?}"
+        "{heading}: documented but never emitted: {never:?}"
     );
 }
 
@@ -161,11 +165,15 @@ fn the_reports_shown_are_those_written() {
     let mut parts = page.split("```sh\nfirebreak ");
     let mut rewritten = parts.next().expect("text").to_owned();
     for part in parts {
-        let (arguments, rest) = part.split_once("\n```\n\n").expect("a report");
-        let (fence, rest) = rest.split_once('\n').expect("a fence");
+        let (arguments, rest) = part
+            .split_once("\n```\n\n")
+            .expect("command is followed by its output");
+        let (fence, rest) = rest.split_once('\n').expect("output starts with a fence");
         let end = fence.trim_end_matches(char::is_alphabetic);
         let rest = format!("\n{rest}");
-        let (_, after) = rest.split_once(&format!("\n{end}\n")).expect("its end");
+        let (_, after) = rest
+            .split_once(&format!("\n{end}\n"))
+            .expect("output has a closing fence");
         let arguments: Vec<&str> = arguments.split(' ').collect();
         let output = program(&arguments).current_dir(root()).output().unwrap();
         let written = Ended::from(output).out;
@@ -178,7 +186,10 @@ fn the_reports_shown_are_those_written() {
         fs::write(root().join(PAGE), &rewritten).unwrap();
         return;
     }
-    assert_eq!(page, rewritten, "UPDATE=1 rewrites it");
+    assert_eq!(
+        page, rewritten,
+        "docs/report.md is out of date; run with UPDATE=1 to regenerate it"
+    );
 }
 
 #[test]

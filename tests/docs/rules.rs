@@ -1,5 +1,5 @@
-//! `docs/rules.md`: its tables are written from the tables of the code (`UPDATE=1` rewrites them), and
-//! every example in them gives what it says.
+//! The tables in `docs/rules.md` are generated from the code (`UPDATE=1` rewrites them), and every
+//! example in them evaluates to its documented result.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -10,7 +10,7 @@ use firebreak::cel::{Answer, Budget, Declared, Environment, FORMS, Scope, to_jso
 use firebreak::policy::rules::{SHAPES, VARIABLES};
 use serde_json::Value as Json;
 
-/// A case in which nothing is declared.
+/// A scope without variables.
 struct Nothing;
 
 impl<'a> Scope<'a> for Nothing {
@@ -19,7 +19,7 @@ impl<'a> Scope<'a> for Nothing {
     }
 }
 
-/// Forms and functions: how each is written, what it means, and its examples.
+/// Signatures, description and examples of a syntax form or function.
 type Row = (
     &'static [&'static str],
     &'static str,
@@ -44,7 +44,9 @@ fn every_example_gives_what_it_says() {
     let mut wrong = Vec::new();
     for (written, says, examples) in rows() {
         if examples.is_empty() || !says.ends_with('.') {
-            wrong.push(format!("{written:?}: no example, or no sentence"));
+            wrong.push(format!(
+                "{written:?}: needs an example, and a description that ends with a period"
+            ));
         }
         for (expression, gives) in examples {
             let found = environment.compile(expression).map_err(|it| it.to_string());
@@ -56,16 +58,18 @@ fn every_example_gives_what_it_says() {
             });
             let expected: Json = serde_json::from_str(gives).unwrap();
             if found != Ok(expected) {
-                wrong.push(format!("{expression} gives {found:?}, not {gives}"));
+                wrong.push(format!(
+                    "{expression} evaluates to {found:?}, expected {gives}"
+                ));
             }
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// A row of a table.
+/// Appends a table of syntax forms or functions.
 fn table(page: &mut String, rows: impl Iterator<Item = Row>) {
-    page.push_str("| written | gives | for example |\n|---|---|---|\n");
+    page.push_str("| Syntax | Description | Examples |\n|---|---|---|\n");
     for (written, says, examples) in rows {
         let written = written.iter().map(|text| code(&as_written(text)));
         let written: Vec<_> = written.collect();
@@ -80,9 +84,9 @@ fn table(page: &mut String, rows: impl Iterator<Item = Row>) {
     }
 }
 
-/// A table of variables or fields.
+/// Appends a table of variables or fields.
 fn declared(page: &mut String, rows: &[Declared]) {
-    page.push_str("| name | type | meaning | for example |\n|---|---|---|---|\n");
+    page.push_str("| Name | Type | Description | Example |\n|---|---|---|---|\n");
     for row in rows {
         let (name, kind, example) = (code(row.name), code(row.kind), code(row.example));
         let says = row.says.replace('|', "\\|");
@@ -90,14 +94,14 @@ fn declared(page: &mut String, rows: &[Declared]) {
     }
 }
 
-/// A signature of an operator as the operator is written; all others as they are.
+/// Rewrites the signature of an operator in operator syntax. Other signatures are unchanged.
 fn as_written(signature: &str) -> String {
     let operator = |signature: &str| {
         let (call, gives) = signature.split_once(" -> ")?;
         let (name, rest) = call.split_once('(')?;
         let rest = rest.strip_suffix(')')?;
         let (first, second) = rest.split_once(", ").unwrap_or((rest, ""));
-        // The first type of a map's key and value is no type by itself.
+        // The comma in `map(A, B)` does not separate arguments.
         let (first, second) = match rest.strip_prefix("map(A, B), ") {
             Some(second) => ("map(A, B)", second),
             None => (first, second),
@@ -114,7 +118,7 @@ fn as_written(signature: &str) -> String {
     operator(signature).unwrap_or_else(|| signature.to_owned())
 }
 
-/// A piece of code in a cell of a table.
+/// Formats text as a code span for a table cell.
 fn code(text: &str) -> String {
     let text = text.replace('|', "\\|").replace('\n', " ");
     if text.contains('`') {
@@ -124,7 +128,7 @@ fn code(text: &str) -> String {
     }
 }
 
-/// What stands under a heading of the page, by the name of its mark.
+/// Generates the content for the marker `<!-- table: MARK -->`.
 fn generated(mark: &str) -> String {
     let mut page = String::new();
     match mark {
@@ -146,12 +150,12 @@ fn generated(mark: &str) -> String {
                 table(&mut page, functions.iter().map(row));
             }
         }
-        other => panic!("no table `{other}`"),
+        other => panic!("unknown table `{other}`"),
     }
     page.trim_start().to_owned()
 }
 
-/// The page with its tables written anew.
+/// Returns the page with its tables regenerated.
 fn rewritten(page: &str) -> String {
     let mut parts = page.split("<!-- table: ");
     let mut whole = parts.next().unwrap().to_owned();
@@ -175,6 +179,6 @@ fn the_page_of_rules_is_written_from_the_tables() {
     }
     assert_eq!(
         page, expected,
-        "docs/rules.md is out of date: `make generate`"
+        "docs/rules.md is out of date; run `make generate`"
     );
 }

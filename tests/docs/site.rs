@@ -1,5 +1,5 @@
-//! The site that `make docs` builds of the pages: each page has its place in it, and what links name is there. Nothing is
-//! built here; the links of the built site are checked when it is.
+//! The site that `make docs` builds: every page is in its table of contents, and link anchors
+//! exist. These tests do not build the site. Its links are checked again when it is built.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -8,7 +8,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::support::source::{Source, source, sources};
 
-/// A link: its text and the file it leads to, from the project's root, with what follows a `#`.
+/// A link, with its text, its target file relative to the repository root, and its fragment.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Link {
     text: String,
@@ -16,7 +16,7 @@ struct Link {
     heading: String,
 }
 
-/// What people read, wherever it lies.
+/// Returns all Markdown documentation pages in the repository.
 pub(crate) fn pages() -> Vec<Source> {
     let beside = [
         "README.md",
@@ -40,7 +40,7 @@ fn events(markdown: &str) -> Parser<'_> {
     Parser::new_ext(markdown, Options::ENABLE_TABLES)
 }
 
-/// The links in `markdown` that stay in the project; `page` is where it stands.
+/// Returns the relative links in `markdown`, which is part of `page`.
 fn links(markdown: &str, page: &Source) -> Vec<Link> {
     let (mut found, mut open) = (Vec::new(), None);
     for event in events(markdown) {
@@ -64,7 +64,7 @@ fn links(markdown: &str, page: &Source) -> Vec<Link> {
     found
 }
 
-/// A path from the project's root, where `..` leads out of a folder.
+/// Resolves `path` against `dir`, including `..`, to a path from the repository root.
 fn resolved(folder: &str, path: &str) -> String {
     let mut parts: Vec<&str> = folder.split_terminator('/').collect();
     for part in path.split('/') {
@@ -77,7 +77,7 @@ fn resolved(folder: &str, path: &str) -> String {
     parts.join("/")
 }
 
-/// What a link has to say behind `#` for each heading: GitHub, GitLab and mdBook agree.
+/// Returns the anchor of each heading. GitHub, GitLab and mdBook generate the same anchors.
 fn headings(markdown: &str) -> BTreeSet<String> {
     let (mut found, mut open) = (BTreeSet::new(), None);
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
@@ -106,7 +106,7 @@ fn anchor(heading: &str) -> String {
     kept.collect::<String>().to_lowercase().replace(' ', "-")
 }
 
-/// The parts of the summary with the pages directly in them; those below another page are left out.
+/// Returns the parts of the summary with their top-level pages. Nested pages are omitted.
 fn parts(summary: &Source) -> Vec<(String, Vec<Link>)> {
     let parts = summary.text.split("\n# ").skip(1);
     let parts = parts.filter_map(|part| part.split_once('\n'));
@@ -121,7 +121,7 @@ fn parts(summary: &Source) -> Vec<(String, Vec<Link>)> {
         .collect()
 }
 
-/// With a capital in front, as a title is written.
+/// Capitalizes the first letter.
 fn title(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
@@ -131,12 +131,15 @@ fn title(text: &str) -> String {
 #[test]
 fn the_site_has_the_order_and_the_titles_of_the_readme() {
     let readme = source("README.md");
-    let (_, table) = readme.text.split_once("\n## Read on\n").expect("a table");
+    let (_, table) = readme
+        .text
+        .split_once("\n## Read on\n")
+        .expect("README has the table of pages");
     let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
     let rows: Vec<(String, Vec<Link>)> = rows
         .map(|row| {
             let mut cells = row.split('|').skip(1).map(str::trim);
-            let part = title(cells.next().expect("what it is for"));
+            let part = title(cells.next().expect("row has a topic cell"));
             let mut pages = links(cells.next().expect("pages"), &readme);
             for page in &mut pages {
                 page.text = title(&page.text);
@@ -148,7 +151,7 @@ fn the_site_has_the_order_and_the_titles_of_the_readme() {
     assert_eq!(
         parts(&source(SUMMARY)),
         rows,
-        "{SUMMARY} is wrong, or README.md"
+        "{SUMMARY} and README.md list different pages"
     );
 }
 
@@ -163,7 +166,7 @@ fn every_page_is_in_the_site_once() {
     let missing: Vec<_> = pages.difference(&named).collect();
     assert!(
         twice.is_empty() && missing.is_empty(),
-        "{SUMMARY}: no line for {missing:?}, and two for {twice:?}"
+        "{SUMMARY}: missing {missing:?}, duplicated {twice:?}"
     );
 }
 
@@ -186,7 +189,7 @@ fn every_link_to_a_heading_finds_it() {
         }
     }
     assert!(checked > 50, "only {checked} links were found");
-    assert!(dead.is_empty(), "no such heading: {dead:#?}");
+    assert!(dead.is_empty(), "links to missing headings: {dead:#?}");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! The rules of the house that a compiler does not know. `docs/architecture.md` says why they are so.
+//! Project rules that the compiler cannot enforce. `docs/architecture.md` gives the reasons for
+//! them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -7,13 +8,13 @@ use regex::Regex;
 
 use crate::support::source::{Named, Source, paths, root, rust, source, sources};
 
-/// Where files may be read, connections opened and processes started.
+/// Paths that may read files, open connections and start processes.
 const SHELL: &[&str] = &["src/server/", "src/cli/", "src/main.rs"];
-/// Where a trait of input and output is implemented over text in memory.
+/// Files that implement an I/O trait over an in-memory string.
 const IN_MEMORY: &[&str] = &["src/yaml/json.rs"];
-/// Where the kinds we define are spelled; every `spec` file of a folder counts.
+/// Paths that define firebreak's CRD types. Every file in a `spec` directory counts.
 const KINDS: &[&str] = &["src/policy/spec/", "src/backup/spec.rs", "src/run/spec/"];
-/// Where Kubernetes' own types may be named: our kinds, and the client.
+/// Paths that may use Kubernetes types: the CRD types and the API client code.
 const CLUSTER: &[&str] = &[
     "src/policy/spec/",
     "src/backup/spec.rs",
@@ -21,7 +22,7 @@ const CLUSTER: &[&str] = &[
     "src/cli/",
     "src/server/",
 ];
-/// Where the program's own formats are read and written: kinds, reviews and reports.
+/// Paths that serialize firebreak's own formats: custom resources, reviews and reports.
 const FORMATS: &[&str] = &[
     "src/policy/spec",
     "src/backup/spec.rs",
@@ -31,25 +32,26 @@ const FORMATS: &[&str] = &[
     "src/server/",
     "src/cli/",
 ];
-/// Where HTTP is answered.
+/// Files that serve HTTP.
 const ROUTES: &[&str] = &[
     "src/webhook/handlers.rs",
     "src/webhook/middleware.rs",
     "src/webhook/listener.rs",
     "src/server/ops.rs",
 ];
-/// The only door to TLS.
+/// The only module that may use the TLS crates.
 const CERTIFICATES: &[&str] = &["src/tls/"];
-/// The HTTP clients beside that of the API server: of the webhook itself, of buckets, and of probes.
+/// HTTP clients other than the Kubernetes client: for the webhook itself, for buckets and for
+/// probes.
 const CLIENT: &[&str] = &[
     "src/cli/demo/client.rs",
     "src/controller/backup/bucket.rs",
     "src/tls/http_client.rs",
 ];
-/// Where HTTP is spoken: that client, and the one of the API server.
+/// Paths that may use HTTP types: those clients and the Kubernetes client.
 const HTTP: &[&str] = &["src/cli/demo/client.rs", "src/server/"];
 
-/// The one door of each dependency: the files in which it may be named.
+/// For each dependency, the paths that may use it.
 const DOORS: &[(&str, &[&str])] = &[
     ("anstream", &["src/cli/"]),
     ("anstyle", &["src/cli/"]),
@@ -138,8 +140,9 @@ const DOORS: &[(&str, &[&str])] = &[
     ("x509_parser", CERTIFICATES),
 ];
 
-/// What the core may not name: it has no files, no environment, no network, no clock, no threads.
-/// An address is a value like any other; a socket is not. Of the client of the API server it has what describes our kinds.
+/// Paths that the core must not use, because it has no access to files, the environment, the
+/// network, the clock or threads. IP addresses are plain values and are allowed; sockets are not.
+/// From `kube`, it may use only the parts that define CRDs.
 const OUTSIDE_WORLD: &[&str] = &[
     "kube::*",
     "kube::Api",
@@ -164,7 +167,7 @@ const OUTSIDE_WORLD: &[&str] = &[
     "tokio",
 ];
 
-/// The code of the program, and the paths that each file of it names. Both are read once for all tests.
+/// The files in `src`, and the Rust paths that each one uses. Both are loaded once for all tests.
 static PROGRAM: LazyLock<Vec<Source>> = LazyLock::new(|| rust("src"));
 static NAMED: LazyLock<BTreeMap<&str, Vec<Named<'static>>>> = LazyLock::new(|| {
     let files = PROGRAM.iter();
@@ -184,7 +187,7 @@ fn imports_point_up_the_page() {
             _ => false,
         };
         say(file, below, |path| {
-            format!("`{path}`: `{own}` may only use modules above it in src/lib.rs")
+            format!("`{path}`: `{own}` may only use modules declared before it in src/lib.rs")
         })
     });
 }
@@ -199,7 +202,7 @@ fn super_stays_in_its_folder() {
             ups.count() > depth + named.modules
         };
         say(file, leaves, |path| {
-            format!("`{path}` leaves the folder: begin with `crate::`")
+            format!("`{path}` leaves the directory: use a path that starts with `crate::`")
         })
     });
 }
@@ -212,7 +215,7 @@ fn each_dependency_has_one_door() {
             named.segments.len() > 1 && door.is_some_and(|(_, doors)| !is_in(file, doors))
         };
         say(file, closed, |path| {
-            format!("`{path}` has its door elsewhere, see DOORS")
+            format!("`{path}` may not be used in this file; see DEPENDENCY_USERS")
         })
     });
 }
@@ -232,7 +235,10 @@ fn no_door_stands_open_that_nobody_uses() {
         places.collect::<Vec<_>>()
     });
     let unused: Vec<_> = doors.filter(|&(name, place)| !used(name, place)).collect();
-    assert!(unused.is_empty(), "DOORS: {unused:?}");
+    assert!(
+        unused.is_empty(),
+        "unused entries in DEPENDENCY_USERS: {unused:?}"
+    );
 }
 
 #[test]
@@ -240,21 +246,26 @@ fn each_dependency_has_a_row_of_doors_and_a_sentence_that_says_why() {
     let manifest = source("Cargo.toml").text;
     let mut tables = manifest.split("\n[");
     let table = tables.find_map(|table| table.strip_prefix("dependencies]"));
-    let rows = table.expect("a table of dependencies").lines();
+    let rows = table
+        .expect("Cargo.toml has a [dependencies] table")
+        .lines();
     let names: BTreeSet<&str> = rows
         .filter_map(|row| Some(row.split_once(" = ")?.0))
         .collect();
     let crates: BTreeSet<String> = names.iter().map(|name| name.replace('-', "_")).collect();
     let doors: BTreeSet<String> = DOORS.iter().map(|(name, _)| (*name).to_owned()).collect();
     let missing: Vec<_> = crates.difference(&doors).collect();
-    assert!(missing.is_empty(), "DOORS: no row for {missing:?}");
+    assert!(
+        missing.is_empty(),
+        "DEPENDENCY_USERS has no entry for {missing:?}"
+    );
 
     let document = source("docs/architecture.md").text;
     let silent = |name: &&&str| !document.contains(&format!("\n| `{name}` | "));
     let unexplained: Vec<_> = names.iter().filter(silent).collect();
     assert!(
         unexplained.is_empty(),
-        "docs/architecture.md: no row for {unexplained:?}"
+        "docs/architecture.md has no row for {unexplained:?}"
     );
 }
 
@@ -268,7 +279,9 @@ fn the_core_does_not_name_the_outside_world() {
             named.segments.len() > 1 && !free && OUTSIDE_WORLD.iter().any(outside)
         };
         say(file, named, |path| {
-            format!("`{path}` belongs to src/server and src/cli: pass what is needed")
+            format!(
+                "`{path}` is allowed only in the I/O layer (see IO_LAYER): pass in the value instead"
+            )
         })
     });
 }
@@ -307,11 +320,13 @@ fn every_test_that_a_page_names_exists() {
             quoted.map(move |word| (number, word))
         });
         let named = quoted.filter_map(|(number, word)| Some((number, word.split_once("::")?)));
-        // A name that is a sentence is that of a test, and not of something of the program.
+        // A name of four or more words is taken to be a test, not an item in `src`.
         let tests = named.filter(|(_, (_, name))| name.matches('_').count() > 2);
         let gone = tests.filter(|(_, (module, name))| !exists(module, name));
-        gone.map(|(number, (module, name))| (number, format!("there is no test {module}::{name}")))
-            .collect()
+        gone.map(|(number, (module, name))| {
+            (number, format!("test {module}::{name} does not exist"))
+        })
+        .collect()
     });
 }
 
@@ -344,9 +359,14 @@ fn no_file_has_more_than_400_lines_beside_its_tests() {
     refuse(&PROGRAM, |file| {
         let lines = lines_beside_tests(&file.text);
         let long = lines > 400;
-        long.then(|| (1, format!("{lines} lines beside its tests")))
-            .into_iter()
-            .collect()
+        long.then(|| {
+            (
+                1,
+                format!("{lines} lines excluding tests; the limit is 400"),
+            )
+        })
+        .into_iter()
+        .collect()
     });
 }
 
@@ -355,7 +375,7 @@ fn folders_are_at_most_two_levels_deep_and_each_has_its_mod_rs() {
     refuse(&PROGRAM, |file| {
         let folder = file.folder().trim_end_matches('/');
         let mut wrong = Vec::new();
-        // A library of functions may be a folder of its own.
+        // A CEL function library may have its own directory.
         let library = folder.strip_prefix("src/cel/functions/");
         let deep = library.unwrap_or(folder).matches('/').count();
         if deep > if library.is_some() { 0 } else { 2 } {
@@ -377,7 +397,7 @@ fn every_rust_file_opens_with_what_it_is_for() {
     refuse(&files, |file| {
         let silent = !file.text.starts_with("//! ");
         silent
-            .then(|| (1, "does not open with `//! `".to_owned()))
+            .then(|| (1, "does not start with `//! `".to_owned()))
             .into_iter()
             .collect()
     });
@@ -392,13 +412,16 @@ fn nothing_is_left_to_be_done_later() {
 
 #[test]
 fn errors_begin_in_lower_case() {
-    // The name of a kind has another capital in it.
+    // Kind names such as `BackupDefaults` contain a second capital, so they do not match.
     let capital = r#"(?:#\[error|\.context|bail!|anyhow!|ensure!)\(\s*"[A-Z][a-z]*\b"#;
     let capital = Regex::new(capital).unwrap();
     refuse(&PROGRAM, |file| {
         let found = capital.find_iter(&file.text).map(|found| {
             let line = file.text[..found.end()].matches('\n').count() + 1;
-            (line, format!("`{}` begins with a capital", found.as_str()))
+            (
+                line,
+                format!("`{}` starts with a capital letter", found.as_str()),
+            )
         });
         found.collect()
     });
@@ -412,7 +435,7 @@ fn no_test_is_left_out() {
         let lines = file.lines();
         let found = lines.filter(|(_, line)| line.trim_start().starts_with(&left_out));
         found
-            .map(|(number, _)| (number, "a test that does not run shows nothing".to_owned()))
+            .map(|(number, _)| (number, "tests must not be ignored".to_owned()))
             .collect()
     });
 }
@@ -426,9 +449,9 @@ fn no_file_knows_the_machine_it_was_written_on() {
     });
 }
 
-/// Fails with every finding as `file:line: sentence`.
+/// Fails if there are findings, and lists each as `file:line: message`.
 fn refuse(files: &[Source], findings: impl Fn(&Source) -> Vec<(usize, String)>) {
-    assert!(!files.is_empty(), "no file to look at");
+    assert!(!files.is_empty(), "no files to check");
     let lines: Vec<String> = files
         .iter()
         .flat_map(|file| {
@@ -439,7 +462,7 @@ fn refuse(files: &[Source], findings: impl Fn(&Source) -> Vec<(usize, String)>) 
     assert!(lines.is_empty(), "\n{}\n", lines.join("\n"));
 }
 
-/// A sentence for every path in a file of the program that is `wrong`.
+/// Returns a finding for every Rust path in the file that matches `is_violation`.
 fn say(
     file: &Source,
     wrong: impl Fn(&Named<'_>) -> bool,
@@ -451,7 +474,7 @@ fn say(
         .collect()
 }
 
-/// The lines in which one of the `words` stands by itself.
+/// Returns a finding for every line that contains one of `words` as a whole word.
 fn lines_with(file: &Source, words: &[&str]) -> Vec<(usize, String)> {
     let within = |c: char| c.is_alphanumeric() || "_-.".contains(c);
     let alone = |line: &str, word: &str| {
@@ -460,7 +483,7 @@ fn lines_with(file: &Source, words: &[&str]) -> Vec<(usize, String)> {
             !before.ends_with(within) && (word.ends_with('/') || !after.starts_with(within))
         })
     };
-    // Hardly any file has one anywhere.
+    // Fast path: few files contain any of the words.
     if !words.iter().any(|word| file.text.contains(word)) {
         return Vec::new();
     }
@@ -471,7 +494,8 @@ fn lines_with(file: &Source, words: &[&str]) -> Vec<(usize, String)> {
     found.collect()
 }
 
-/// The files that a line of Markdown in `folder` links to, and those of the project that it quotes.
+/// Returns the files that a Markdown line in `dir` links to, and the `src/` and `tests/` paths that
+/// it quotes.
 fn files_named(line: &str, folder: &str) -> Vec<String> {
     let links = line.split("](").skip(1);
     let links = links.filter_map(|rest| rest.split([')', '#']).next());
@@ -484,7 +508,7 @@ fn files_named(line: &str, folder: &str) -> Vec<String> {
         .collect()
 }
 
-/// The modules of the library, in the order of its page.
+/// Returns the modules of the library, in the order of `src/lib.rs`.
 fn modules() -> Vec<String> {
     let page = source("src/lib.rs");
     let names = page
@@ -496,7 +520,7 @@ fn modules() -> Vec<String> {
         .collect()
 }
 
-/// The module of the library that a file belongs to; `lib` and `main` are none.
+/// Returns the top-level module of a file. `lib` and `main` are not modules of the library.
 fn module_of(file: &Source) -> &str {
     let path = file.path.trim_start_matches("src/").trim_end_matches(".rs");
     path.split('/').next().unwrap_or(path)
@@ -506,7 +530,7 @@ fn is_in(file: &Source, places: &[&str]) -> bool {
     places.iter().any(|place| file.path.starts_with(place))
 }
 
-/// How many lines are left without the items marked `#[cfg(test)]`.
+/// Counts the lines outside `#[cfg(test)]` items.
 fn lines_beside_tests(text: &str) -> usize {
     let mut in_tests = false;
     let kept = text.lines().filter(|line| {

@@ -1,5 +1,6 @@
-//! What was written against the last release still works, and what it stored still opens. `released` covers the CRD
-//! schemas, and `release/semver` the Rust API.
+//! Backward compatibility: commands and settings written for the last release still work, and the
+//! data it stored can still be read. `released` covers the CRD schemas, and `release/semver` the
+//! Rust API.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -59,7 +60,13 @@ fn flags(command: &[&str], found: &mut BTreeSet<String>) {
             .filter(|it| it.starts_with('-') && !["-h", "--help", "-V", "--version"].contains(it));
         found.extend(words.map(|flag| [command, &[flag]].concat().join(" ")));
     }
-    let listed = head.split_once("Commands:\n").map_or("", |it| it.1).lines();
+    // The top-level help lists its subcommands under several headings, after the usage line.
+    let start = if command.is_empty() {
+        "\nUsage: "
+    } else {
+        "Commands:\n"
+    };
+    let listed = head.split_once(start).map_or("", |it| it.1).lines();
     let names = listed.filter_map(|it| it.strip_prefix("  ")?.split(' ').next());
     for name in names.filter(|it| !["", "help"].contains(it)) {
         flags(&[command, &[name]].concat(), found);
@@ -74,7 +81,7 @@ fn released_flags_are_accepted() {
         lines(&found)
     });
     assert!(recorded.lines().count() > 100);
-    // The last flag ends the command before it does anything.
+    // The unknown flag `--end` makes parsing fail, so the command never runs.
     let is_accepted = |line: &str| {
         let error = run(&line.split(' ').chain(["--end"]).collect::<Vec<_>>()).err;
         let flag = line.rsplit(' ').next().unwrap();
@@ -199,7 +206,8 @@ fn released_report_keys_reasons_metrics_and_chart_values_remain() {
     assert_eq!(gone, [""; 0]);
 }
 
-/// Opens an object that the release stored, and asserts that writing it back loses nothing.
+/// Deserializes an object that the release stored, and asserts that serializing it again loses
+/// nothing.
 fn stored<T: DeserializeOwned + Serialize>(file: &str) -> T {
     let old: Value = serde_json::from_str(&source(&format!("{DATA}/stored/{file}")).text).unwrap();
     let object: T = serde_json::from_value(old.clone()).unwrap();

@@ -1,5 +1,5 @@
-//! A release: the version is said once, and its files are whole. They are made here with the program of the tests,
-//! because a real one takes minutes to build.
+//! Releases: the version is the same everywhere, and the release files are complete. The files are
+//! built from the test binary, because a release binary takes minutes to build.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::env::consts::ARCH;
@@ -17,7 +17,8 @@ use crate::support::source::{root, source};
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PROGRAM: &str = env!("CARGO_BIN_EXE_firebreak");
 
-/// Where the version stands besides `Cargo.toml`, and what is in front of it there.
+/// Files other than `Cargo.toml` that contain the version, each with a regex for the text before
+/// it.
 const NAMED: &[(&str, &str)] = &[
     ("Dockerfile", "firebreak:"),
     ("docs/install.md", "firebreak:"),
@@ -34,19 +35,19 @@ fn the_version_is_that_of_the_program_wherever_it_stands() {
     for (path, before) in NAMED {
         let text = source(path).text;
         let named = Regex::new(&format!(r"({before})\d+\.\d+\.\d+")).unwrap();
-        assert!(named.is_match(&text), "{path} names no version");
+        assert!(named.is_match(&text), "{path} contains no version");
         is_as_generated(path, &named.replace_all(&text, format!("${{1}}{VERSION}")));
     }
 }
 
-/// The script with these arguments, in a folder, as on a trial or not.
+/// Runs `release/files` of the given directory with these arguments, optionally as a trial run.
 fn script(folder: &Path, arguments: &[&str], trial: bool) -> Ended {
     let mut command = Command::new("bash");
     command.arg(folder.join("release/files")).args(arguments);
     command
         .env("SOURCE_DATE_EPOCH", "1700000000")
         .env_remove("IMAGE");
-    // Each has crates that the other does not.
+    // The musl and gnu builds each link crates that the other does not.
     command.env(
         "LIBC",
         if cfg!(target_env = "musl") {
@@ -59,14 +60,14 @@ fn script(folder: &Path, arguments: &[&str], trial: bool) -> Ended {
     command.output().expect("bash").into()
 }
 
-/// What the scripts need and is not here.
+/// Returns a tool that the scripts need and that is not installed.
 fn missing() -> Option<&'static str> {
     let there = |program: &str| Command::new(program).arg("--version").output().is_ok();
     let mut needed = ["bash", "python3", "sha256sum"].into_iter();
     needed.find(|it| !there(it))
 }
 
-/// The files that a trial makes, and what it says.
+/// Runs a trial release, and returns its files and the output of the script.
 fn made(folder: &Folder) -> (BTreeMap<String, Vec<u8>>, Ended) {
     let out = folder.path().join("out");
     let program = format!("{ARCH}={PROGRAM}");
@@ -126,8 +127,8 @@ fn every_file_of_a_release_is_there_and_its_checksum_is_right() {
     }
 }
 
-/// Whether an SBOM is one, and names every crate that the program says it is made of: where one may panic its file is
-/// in the program.
+/// Asserts that the SBOM is valid and lists every crate in the binary. Crates are detected by the
+/// source paths that the binary embeds for panic locations.
 fn is_whole(sbom: &Value, program: &[u8]) {
     assert_eq!(sbom["bomFormat"], "CycloneDX");
     assert_eq!(sbom["specVersion"], "1.6");
@@ -138,7 +139,7 @@ fn is_whole(sbom: &Value, program: &[u8]) {
         let [name, version] = ["name", "version"].map(|key| word(&component[key]));
         let digest = word(&component["hashes"][0]["content"]);
         let locked = format!("name = \"{name}\"\nversion = \"{version}\"\n");
-        let (_, entry) = lock.split_once(&locked).expect("a locked crate");
+        let (_, entry) = lock.split_once(&locked).expect("crate is in Cargo.lock");
         let (entry, _) = entry.split_once("\n\n").unwrap_or((entry, ""));
         assert!(
             entry.contains(&format!("checksum = \"{digest}\"")),
@@ -161,11 +162,11 @@ fn is_whole(sbom: &Value, program: &[u8]) {
     let missing: Vec<&String> = linked.difference(&listed).collect();
     assert!(
         missing.is_empty(),
-        "{missing:?} are in the program and not in its SBOM"
+        "{missing:?} are in the binary but not in its SBOM"
     );
 }
 
-/// Whether a package holds the files of the chart, so that it installs the same.
+/// Asserts that a package contains exactly the files of the chart, so that both install the same.
 fn holds_the_chart(package: &Path) {
     let folder = Folder::with(&[]);
     let unpack = folder.other("tar").arg("-xzf").arg(package).status();

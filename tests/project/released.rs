@@ -1,6 +1,6 @@
-//! What the last release installed, and that objects of its kinds are still accepted: no field is gone, none takes less,
-//! and none is newly required, but for what `BREAKING` gives a reason for.
-//! `make released` records what is installed now; it is a step of a release.
+//! Compatibility with the manifests of the last release. Objects that its CRDs accepted must still
+//! be accepted: no field is removed, narrowed or newly required, unless `BREAKING` gives a reason.
+//! `make released` records the current manifests as one step of a release.
 
 use std::fs;
 
@@ -12,15 +12,17 @@ use crate::support::source::root;
 
 const RECORD: &str = "tests/data/released/install.yaml";
 
-/// What does break somebody since the last release, and why it has to. Emptied when the next one is recorded.
+/// Breaking changes since the last release, each with its reason. Cleared when the next release is
+/// recorded.
 const BREAKING: &[(&str, &str)] = &[];
 
-/// Whether all that a keyword of a schema accepted is accepted by what it says now. Null is a keyword that is not there.
+/// Whether the new value of a schema keyword accepts everything that the old value did. Null means
+/// that the keyword is absent.
 type Keeps = fn(&Value, &Value) -> bool;
 
 const KEYWORDS: &[(&str, Keeps)] = &[
     ("type", same),
-    // What is left out would mean something else.
+    // A different default would change the meaning of an omitted field.
     ("default", same),
     ("x-kubernetes-int-or-string", same),
     ("x-kubernetes-list-type", same),
@@ -41,7 +43,7 @@ const KEYWORDS: &[(&str, Keeps)] = &[
     ("x-kubernetes-validations", none_new),
 ];
 
-/// Keywords that accept everything, or lead to other schemas.
+/// Keywords that do not constrain a value, or that contain subschemas.
 const OTHERS: [&str; 5] = [
     "description",
     "title",
@@ -78,7 +80,8 @@ fn none_new(old: &Value, new: &Value) -> bool {
     are_among(new, old)
 }
 
-/// Whether each item of a list is in another. Of a rule only what it says counts, not its message.
+/// Whether each item of `some` is in `all`. Validation rules are compared by expression, ignoring
+/// their messages.
 fn are_among(some: &Value, all: &Value) -> bool {
     let items = |list: &Value| {
         let items = list.as_array().into_iter().flatten();
@@ -89,7 +92,7 @@ fn are_among(some: &Value, all: &Value) -> bool {
     items(some).iter().all(|it| all.contains(it))
 }
 
-/// Adds each way in which a schema takes less than it did, by its path.
+/// Adds the path of each place where the new schema accepts less than the old one.
 fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     let kept = KEYWORDS
         .iter()
@@ -109,7 +112,7 @@ fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     }
 }
 
-/// The same of everything that is installed.
+/// Returns the breaking changes between two sets of installed objects.
 fn broken(old: &[Value], new: &[Value]) -> Vec<String> {
     let mut found = Vec::new();
     for object in old {
@@ -122,7 +125,7 @@ fn broken(old: &[Value], new: &[Value]) -> Vec<String> {
             it["kind"] == object["kind"] && it["metadata"]["name"] == object["metadata"]["name"]
         };
         let Some(now) = new.iter().find(is_same) else {
-            // `kubectl apply` of the new files leaves it where it is.
+            // `kubectl apply` of the new manifests would leave the old object behind.
             found.push(format!("{name} is gone"));
             continue;
         };
@@ -155,7 +158,8 @@ fn compare_definitions(old: &Value, new: &Value, found: &mut Vec<String>) {
     }
 }
 
-/// A schema, or what holds one, without what is for people. A property may be called like a keyword.
+/// Removes descriptions from a schema or from an object that contains one. A property that is
+/// itself named `description` is preserved.
 fn without_descriptions(value: &mut Value) {
     if let Some(fields) = value.as_object_mut() {
         fields.retain(|key, value| key != "description" || !value.is_string());
@@ -172,13 +176,14 @@ fn without_descriptions(value: &mut Value) {
     items.for_each(without_descriptions);
 }
 
-/// What is installed, an object a line.
+/// Serializes the installed objects, one per line.
 fn record(mut objects: Vec<Value>) -> String {
     objects.iter_mut().for_each(without_descriptions);
     let lines = objects.iter().map(|object| format!("---\n{object}\n"));
     let version = env!("CARGO_PKG_VERSION");
-    format!("# What {version} installs, without descriptions. Recorded by `make released`.\n")
-        + &lines.collect::<String>()
+    format!(
+        "# Objects that {version} installs, without descriptions. Recorded by `make released`.\n"
+    ) + &lines.collect::<String>()
 }
 
 #[test]
@@ -191,12 +196,13 @@ fn what_the_last_release_accepted_is_accepted() {
     let listed: Vec<&str> = BREAKING.iter().map(|(what, _)| *what).collect();
     assert_eq!(
         found, listed,
-        "left: what is not accepted any more, or stays behind. It breaks those who upgrade: put it back, or give \
-         BREAKING a reason and CHANGELOG.md a line that begins with **breaking**"
+        "left: schema changes that reject previously valid objects, and objects that an upgrade \
+         would leave behind. These break upgrades: revert them, or add a reason to BREAKING \
+         and a line that starts with **breaking** to CHANGELOG.md"
     );
 }
 
-/// Each row is a change of this schema, and what is said of it.
+/// Each row is a change to this schema, with the expected findings.
 #[test]
 fn whatever_takes_less_is_found_and_what_takes_more_is_not() {
     let old = json!({"type": "object", "required": ["a"], "properties": {
@@ -236,14 +242,14 @@ fn whatever_takes_less_is_found_and_what_takes_more_is_not() {
     ];
     for (at, value, expected) in rows {
         let mut new = old.clone();
-        *new.pointer_mut(at).expect("a keyword") = value.clone();
+        *new.pointer_mut(at).expect("pointer exists in the schema") = value.clone();
         let mut found = Vec::new();
         compare("K", &old, &new, &mut found);
         assert_eq!(found, expected, "{at}: {value}");
     }
 }
 
-/// A keyword that nobody compares would let anything through.
+/// A keyword that is not compared could change without being detected.
 #[test]
 fn every_keyword_of_our_definitions_is_compared() {
     fn look(schema: &Value) {

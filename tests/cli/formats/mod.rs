@@ -1,5 +1,6 @@
-//! The forms for pipelines: each is read back by a reader that is not ours, tells the same findings at the same places,
-//! and lets no name break it. `UPDATE=1` rewrites what is expected. Here they are those of `firebreak check`.
+//! CI output formats. Each is read back with an independent parser, reports the same findings at
+//! the same locations, and escapes hostile names. `UPDATE=1` rewrites the golden files. This file
+//! covers `firebreak check`.
 
 mod others;
 mod people;
@@ -19,7 +20,7 @@ use crate::support::source::{root, source};
 use readers::{Command, Element, command, markdown, xml};
 use schema::Schema;
 
-/// Each format, and the ending of the file with what is expected of it.
+/// Each format, with the suffix of its golden file.
 const FORMATS: [(&str, &str); 5] = [
     ("sarif", "sarif.json"),
     ("junit", "junit.xml"),
@@ -28,7 +29,7 @@ const FORMATS: [(&str, &str); 5] = [
     ("markdown", "md"),
 ];
 
-/// Warns of whatever hits more than one pod.
+/// A policy that warns if more than one pod is hit.
 const TRIAL: &str = "apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: trial}
@@ -57,8 +58,8 @@ spec:
   pxc: {size: 3, image: percona/percona-xtradb-cluster:8.4.7-7.1}
 ";
 
-/// A denial, a warning, an exemption, something that is allowed, a file that cannot be read, a database without
-/// backups, and a file that is no object.
+/// Creates inputs for a denial, a warning, an exemption, an allowed object, an unreadable file, a
+/// database without backups, and a file that is not a Kubernetes object.
 fn examples() -> Folder {
     let (half, one) = (half(), one());
     let two = failure("kill-two", "mode: fixed\n  value: \"2\"");
@@ -94,13 +95,17 @@ fn each_format_is_written_as_expected() {
     }
 }
 
-/// Holds what was written against a file.
+/// Asserts that the output equals the golden file `name`.
 fn is_expected(name: &str, written: &str) {
     let path = format!("tests/data/formats/{name}");
     if std::env::var_os("UPDATE").is_some() {
         fs::write(root().join(&path), written).unwrap();
     }
-    assert_eq!(source(&path).text, written, "{path}: UPDATE=1 rewrites it");
+    assert_eq!(
+        source(&path).text,
+        written,
+        "{path} differs; run with UPDATE=1 to regenerate it"
+    );
 }
 
 #[test]
@@ -118,7 +123,7 @@ fn sarif(folder: &Folder, more: &[&str]) -> Value {
     sound(&check(folder, "sarif", more).json())
 }
 
-/// The run of a log that keeps the schema.
+/// Validates a log against the SARIF schema and returns its first run.
 fn sound(log: &Value) -> Value {
     let schema = source("tests/data/formats/sarif-2.1.0.schema.json").text;
     let problems = Schema(serde_json::from_str(&schema).unwrap()).problems(log);
@@ -133,7 +138,7 @@ fn sound(log: &Value) -> Value {
     run.clone()
 }
 
-/// Rule, level, file and line of every result, and how many suppressions it has.
+/// Returns the rule, level, file, line and number of suppressions of every result.
 fn results(run: &Value) -> Vec<(String, String, String, u64, usize)> {
     let results = run["results"].as_array().unwrap().iter();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
@@ -166,10 +171,10 @@ fn sarif_keeps_its_schema_and_points_at_the_field_that_is_wrong() {
         );
         assert!(
             found.contains(&wanted),
-            "{wanted:?} is not among {found:#?}"
+            "{wanted:?} not found in {found:#?}"
         );
     };
-    // `value`, `mode`, the bracket that is not closed, and where the database begins.
+    // The lines of `value`, `mode`, the unclosed bracket and the start of the database object.
     has("MaxShareExceeded", "error", ("chaos/half.yaml", 7), 0);
     has("MaxPodsExceeded", "warning", ("chaos/two.yaml", 7), 0);
     has("MaxShareExceeded", "error", ("chaos/drill.yaml", 6), 1);
@@ -245,7 +250,7 @@ fn links_lead_to_where_the_documentation_can_be_read() {
     assert_ends(&refused, 2, &["invalid value 'docs' for '--docs <URL>'"]);
 }
 
-/// The suites of a report that keeps what its readers agree on.
+/// Parses a JUnit report, asserts the structure that common consumers expect, and returns its root.
 fn junit(text: &str) -> Element {
     let root = xml(text);
     assert_eq!(root.name, "testsuites");
@@ -293,19 +298,22 @@ fn junit_has_a_suite_a_file_and_a_case_an_object() {
     let denied = report.all("failure");
     assert_eq!(denied.len(), 1);
     let said = check(&folder, "text", &[]).out;
-    let (_, denial) = said.split_once("kill-half is denied").expect("a denial");
+    let (_, denial) = said
+        .split_once("kill-half is denied")
+        .expect("text output has the denial");
     let (denial, _) = denial
-        .split_once("it would be allowed")
-        .expect("a suggestion");
+        .split_once("the request would be allowed")
+        .expect("denial has a suggestion");
     assert!(denied[0].text.contains(denial), "{}", denied[0].text);
 }
 
-/// The commands in a log that the runner of GitHub would take, all of them annotations, and its other lines.
+/// Returns the workflow commands that the GitHub runner would find in a log, and the number of
+/// other lines. Asserts that all commands are annotations.
 fn annotations(log: &str) -> (Vec<Command>, usize) {
     let commands: Vec<Command> = log.lines().filter_map(command).collect();
     for kind in ["error", "warning", "notice"] {
         let shown = commands.iter().filter(|it| it.name == kind);
-        assert!(shown.count() <= 10, "more {kind}s than GitHub shows");
+        assert!(shown.count() <= 10, "more {kind}s than GitHub displays");
     }
     let known = ["col", "file", "line", "title"];
     for command in &commands {
@@ -350,16 +358,16 @@ fn more_than_github_shows_is_told_in_the_log() {
     let (commands, others) = annotations(&check(&folder, "github", &[]).out);
     let errors = commands.iter().filter(|it| it.name == "error");
     let files: BTreeSet<&String> = errors.map(|it| &it.properties["file"]).collect();
-    assert_eq!(files.len(), 10, "an object each");
+    assert_eq!(files.len(), 10, "each error must be for a different object");
     let summary = &commands.last().unwrap().data;
     assert!(
-        summary.contains(&format!("{others} more are in the log")),
+        summary.contains(&format!("{others} more in the log")),
         "{summary}"
     );
     assert!(others > 50, "{others}");
 }
 
-/// The issues of a report, each with all that GitLab asks for.
+/// Returns the issues of a GitLab report, and asserts that each has the required fields.
 fn gitlab(ended: &Ended) -> Vec<Value> {
     let issues = ended.json().as_array().unwrap().clone();
     let mut prints = BTreeSet::new();
@@ -383,7 +391,7 @@ fn gitlab(ended: &Ended) -> Vec<Value> {
         );
         assert!(
             prints.insert(issue["fingerprint"].to_string()),
-            "twice: {issue}"
+            "duplicate fingerprint: {issue}"
         );
     }
     issues
@@ -402,7 +410,7 @@ fn gitlab_gets_all_that_counts() {
 #[test]
 fn a_comment_has_a_row_and_an_explanation_for_each_object() {
     let comment = markdown(&check(&examples(), "markdown", &[]).out);
-    let (head, rows) = comment.rows.split_first().expect("a table");
+    let (head, rows) = comment.rows.split_first().expect("comment has a table");
     assert_eq!(head.len(), 4);
     let words: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
     let expected = [
@@ -436,8 +444,8 @@ fn a_comment_is_never_too_long_and_says_what_is_left_out() {
     assert!((50_000..=60_000).contains(&length), "{length}");
     let comment = markdown(&text);
     for left in [
-        "more rows would not fit here",
-        "more explanations would not fit here",
+        "more rows omitted for length",
+        "more explanations omitted for length",
     ] {
         assert!(comment.text.contains(left), "{left}");
     }
@@ -468,7 +476,7 @@ fn files_are_named_from_the_root_of_their_repository() {
     assert_eq!(from("shop", &whole), "chaos/broken.yaml");
 }
 
-/// Everything that ends, opens or means something in one of the forms.
+/// Contains every sequence that has a special meaning in one of the formats.
 const NASTY: &str = "a\"b'c\nd %0A e%::error::f,g=<b> ]]> h|i `j` ```k \u{1b}[31m é☃\u{202e} @dba #1 \
      [l](m) </code></details> ##[error]n {0} &amp; *o* \\";
 

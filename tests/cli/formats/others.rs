@@ -1,4 +1,5 @@
-//! The same forms as `firebreak review` and `firebreak test` write them: read by the same readers.
+//! CI output formats of `firebreak review` and `firebreak test`, read back with the same parsers as
+//! those of `check`.
 
 use serde_json::Value;
 
@@ -6,7 +7,7 @@ use super::{annotations, gitlab, is_expected, junit, results, sound};
 use crate::support::command::{Ended, Folder};
 use crate::support::shop::{LEDGER, POLICY, assert_ends, half, one};
 
-/// Each format that they have of those of `check`; the comments have tests of their own.
+/// The formats shared with `check`, except Markdown, which has its own tests.
 const FORMATS: [(&str, &str); 4] = [
     ("sarif", "sarif.json"),
     ("junit", "junit.xml"),
@@ -28,8 +29,8 @@ tests:
     expect: {decision: Allow}
 ";
 
-/// Two versions by which one experiment is newly denied, one newly allowed and one judged as before, and tests of the
-/// newer one, of which one fails.
+/// Creates two policy versions under which one experiment is newly denied, one newly allowed and
+/// one unchanged. Also creates two tests of the new version, one of which fails.
 fn versions() -> Folder {
     let policy = |limits: &str| POLICY.replace("maxSharePercent: 25, respectBudgets: true", limits);
     let long = one().replace("kill-one", "kill-long").replace("5m", "10m");
@@ -51,7 +52,7 @@ fn written(folder: &Folder, command: &[&str], format: &str) -> Ended {
     folder.run(&[command, &["--format", format]].concat())
 }
 
-/// Whether a reader that is not ours understands it.
+/// Asserts that an independent parser accepts the output.
 fn is_understood(format: &str, ended: &Ended) {
     match format {
         "sarif" => drop(sound(&ended.json())),
@@ -76,7 +77,7 @@ fn reviews_and_tests_are_written_as_expected_and_understood() {
     }
 }
 
-/// What is found, with its level, and the line of a file.
+/// Returns the rule, level, file and line of every result.
 fn found(run: &Value) -> Vec<(String, String, String, u64)> {
     let all = results(run).into_iter();
     all.map(|(rule, level, file, line, _)| (rule, level, file, line))
@@ -89,7 +90,7 @@ fn is_found(run: &Value, rule: &str, level: &str, (file, line): (&str, u64)) {
     let (wanted, found) = ((rule, level, file, line), found(run));
     assert!(
         found.contains(&wanted),
-        "{wanted:?} is not among {found:#?}"
+        "{wanted:?} not found in {found:#?}"
     );
 }
 
@@ -100,11 +101,11 @@ fn a_review_points_at_the_limit_that_makes_the_difference() {
     is_found(&run, "NewlyDenied", "error", ("new/policy.yaml", 4));
     is_found(&run, "NewlyAllowed", "error", ("new/policy.yaml", 4));
     is_found(&run, "LimitUnused", "note", ("new/policy.yaml", 4));
-    // The policy is gone, and its limit with it.
+    // The new version has no policy, so there is no limit to point at.
     let gone = ["review", "--from", "old", "--to", "world", "chaos", "world"];
     let run = sound(&written(&folder, &gone, "sarif").json());
     is_found(&run, "NewlyAllowed", "error", ("chaos/half.yaml", 1));
-    // What nobody asked to fail on warns.
+    // A change that `--fail-on` does not select is a warning.
     let denied = [&REVIEW[..], &["--fail-on", "denied"]].concat();
     let run = sound(&written(&folder, &denied, "sarif").json());
     is_found(&run, "NewlyAllowed", "warning", ("new/policy.yaml", 4));
@@ -126,7 +127,7 @@ fn a_test_is_a_case_and_fails_where_it_stands() {
     );
 }
 
-/// Else a job whose tests all pass ends with 1, and nothing says why.
+/// Otherwise a job whose tests all pass would exit with 1 without any explanation.
 #[test]
 fn limits_that_tests_fall_short_by_fail_as_tests_do() {
     let folder = versions();

@@ -1,5 +1,5 @@
-//! Texts for people end up in the logs of pipelines too: what somebody has written into a manifest, into a test or into the
-//! name of a file hides nothing there, makes up no line, and is no command.
+//! Human-readable output also ends up in CI logs. Text from a manifest, a test or a file name must
+//! not be able to hide output, forge a line or inject a workflow command.
 
 use serde_json::json;
 
@@ -7,10 +7,10 @@ use super::readers::command;
 use crate::support::command::Folder;
 use crate::support::shop::{LEDGER, POLICY};
 
-/// Ends its line, gives an order in both notations, and hides what follows.
+/// Ends the line, injects a workflow command in both syntaxes, and hides the text that follows.
 const NASTY: &str = "a\n::error::b\r ##[error]c \u{1b}[8md\u{1b}[2K \u{202e}e";
 
-/// The same as it is to be seen in a name.
+/// `HOSTILE_NAME` as it must appear in the output.
 const SEEN: &str = "a\\u{a}::error::b\\u{d} # #[error]c \\u{1b}[8md\\u{1b}[2K \\u{202e}e";
 
 fn nasty() -> Folder {
@@ -19,7 +19,7 @@ fn nasty() -> Folder {
         "metadata": {"name": NASTY, "namespace": "payments"},
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
     });
-    // Policies with longer messages are refused.
+    // A policy with a multi-line message would be rejected.
     let on_one_line = NASTY.replace(['\n', '\r'], " ");
     let policy = json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "rules"},

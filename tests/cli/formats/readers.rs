@@ -1,5 +1,5 @@
-//! The forms as their readers take them: XML as a tree, commands as the runner of GitHub finds them, Markdown
-//! as it is shown.
+//! Parsers that read the formats as their consumers do: XML as a tree, workflow commands as the
+//! GitHub runner does, and Markdown as rendered.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use pulldown_cmark::{Event as Part, Options, Parser, Tag, TagEnd};
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion, escape};
 
-/// An element of XML.
+/// An XML element.
 #[derive(Debug, Default)]
 pub(super) struct Element {
     pub(super) name: String,
@@ -20,7 +20,7 @@ impl Element {
     fn of(start: &BytesStart<'_>) -> Self {
         let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
         let attributes = start.attributes().map(|it| {
-            let it = it.expect("an attribute");
+            let it = it.expect("attribute is well-formed");
             let value = it.normalized_value(XmlVersion::Explicit1_0).unwrap();
             (text(it.key.as_ref()), value.into_owned())
         });
@@ -31,12 +31,12 @@ impl Element {
         }
     }
 
-    /// The number in an attribute.
+    /// Parses an attribute as a number.
     pub(super) fn number(&self, name: &str) -> usize {
         self.attributes[name].parse().unwrap()
     }
 
-    /// This element and all below it that are called so.
+    /// Returns all elements with this name, among this element and its descendants.
     pub(super) fn all(&self, name: &str) -> Vec<&Element> {
         let own = Some(self).filter(|it| it.name == name);
         let below = self.children.iter().flat_map(|it| it.all(name));
@@ -44,7 +44,7 @@ impl Element {
     }
 }
 
-/// The root of a document, in which every sign is one that XML permits.
+/// Parses a document and returns its root. Asserts that every character is legal in XML.
 pub(super) fn xml(text: &str) -> Element {
     let legal = |c: char| {
         matches!(c, '\t' | '\n' | '\r' | ' '..='\u{d7ff}' | '\u{e000}'..='\u{fffd}')
@@ -57,7 +57,7 @@ pub(super) fn xml(text: &str) -> Element {
         let event = reader
             .read_event()
             .unwrap_or_else(|error| panic!("{error}:\n{text}"));
-        let here = open.last_mut().expect("an element");
+        let here = open.last_mut().expect("an element is open");
         if let Event::Start(start) = &event {
             open.push(Element::of(start));
         } else if let Event::Empty(start) = &event {
@@ -68,20 +68,20 @@ pub(super) fn xml(text: &str) -> Element {
             let reference = format!("&{};", reference.decode().unwrap());
             here.text.push_str(&escape::unescape(&reference).unwrap());
         } else if let Event::End(_) = &event {
-            let done = open.pop().expect("an element");
+            let done = open.pop().expect("an element is open");
             open.last_mut()
-                .expect("an element around it")
+                .expect("element has a parent")
                 .children
                 .push(done);
         } else if event == Event::Eof {
             break;
         }
     }
-    assert_eq!(open.len(), 1, "not closed:\n{text}");
+    assert_eq!(open.len(), 1, "unclosed element in:\n{text}");
     open.remove(0).children.remove(0)
 }
 
-/// A workflow command.
+/// A GitHub Actions workflow command.
 #[derive(Debug, PartialEq)]
 pub(super) struct Command {
     pub(super) name: String,
@@ -89,9 +89,9 @@ pub(super) struct Command {
     pub(super) data: String,
 }
 
-/// The command in a line of a log, as the runner finds it.
+/// Parses the workflow command in a log line, as the runner does.
 pub(super) fn command(line: &str) -> Option<Command> {
-    // The older notation counts wherever it stands.
+    // The runner recognizes the legacy `##[` syntax anywhere in a line.
     assert!(
         line.trim_start().starts_with("::") || !line.contains("##["),
         "{line}"
@@ -100,7 +100,7 @@ pub(super) fn command(line: &str) -> Option<Command> {
     let (name, properties) = head.split_once(' ').unwrap_or((head, ""));
     let properties = properties.split(',').filter(|it| !it.is_empty());
     let properties = properties.map(|it| {
-        let (key, value) = it.split_once('=').expect("a value");
+        let (key, value) = it.split_once('=').expect("property is `key=value`");
         let value = value.replace("%3A", ":").replace("%2C", ",");
         (key.to_owned(), unescaped(&value))
     });
@@ -116,16 +116,16 @@ fn unescaped(text: &str) -> String {
     text.replace("%25", "%")
 }
 
-/// What somebody sees of a comment.
+/// Rendered content of a Markdown comment.
 #[derive(Debug, Default)]
 pub(super) struct Seen {
-    /// The cells of each row of tables, their heads included.
+    /// Cells of each table row, including header rows.
     pub(super) rows: Vec<Vec<String>>,
-    /// The blocks of code.
+    /// Code blocks.
     pub(super) blocks: Vec<String>,
-    /// The tags of HTML, without what stands between them.
+    /// HTML tags, without the text between them.
     pub(super) tags: Vec<String>,
-    /// Where links lead.
+    /// Link destinations.
     pub(super) links: Vec<String>,
     /// All other text.
     pub(super) text: String,
@@ -139,7 +139,10 @@ pub(super) fn markdown(text: &str) -> Seen {
             Part::Start(Tag::TableHead | Tag::TableRow) => seen.rows.push(Vec::new()),
             Part::Start(Tag::TableCell) => {
                 in_cell = true;
-                seen.rows.last_mut().expect("a row").push(String::new());
+                seen.rows
+                    .last_mut()
+                    .expect("cell is inside a row")
+                    .push(String::new());
             }
             Part::End(TagEnd::TableCell) => in_cell = false,
             Part::Start(Tag::CodeBlock(_)) => {
@@ -152,8 +155,8 @@ pub(super) fn markdown(text: &str) -> Seen {
             Part::Text(text) | Part::Code(text) => {
                 let cell = seen.rows.last_mut().and_then(|row| row.last_mut());
                 let place = match (in_cell, in_block) {
-                    (true, _) => cell.expect("a cell"),
-                    (false, true) => seen.blocks.last_mut().expect("a block"),
+                    (true, _) => cell.expect("a cell is open"),
+                    (false, true) => seen.blocks.last_mut().expect("a code block is open"),
                     (false, false) => &mut seen.text,
                 };
                 place.push_str(text);
@@ -173,7 +176,7 @@ pub(super) fn markdown(text: &str) -> Seen {
 }
 
 impl Seen {
-    /// Takes HTML apart. What stands between tags is text, with its signs spelled by their numbers.
+    /// Splits HTML into tags and text, and decodes character references in the text.
     fn html(&mut self, html: &str) {
         for part in html.split('<') {
             let (tag, text) = part.split_once('>').unwrap_or(("", part));
@@ -181,7 +184,7 @@ impl Seen {
                 self.tags.push(tag.to_owned());
             }
             self.text
-                .push_str(&escape::unescape(text).expect("references"));
+                .push_str(&escape::unescape(text).expect("character references are valid"));
         }
     }
 }

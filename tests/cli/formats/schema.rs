@@ -1,10 +1,10 @@
-//! Enough of JSON Schema, draft 4, to hold a value against the schema of SARIF. A word that is not known here
-//! stops the test, so that nothing is passed over.
+//! The subset of JSON Schema draft 4 that is needed to validate SARIF. An unsupported keyword fails
+//! the test, so that no constraint is silently ignored.
 
 use regex::Regex;
 use serde_json::Value;
 
-/// Words that permit anything.
+/// Keywords that do not constrain a value.
 const TALK: [&str; 6] = [
     "$schema",
     "id",
@@ -18,19 +18,19 @@ const TALK: [&str; 6] = [
 pub(super) struct Schema(pub(super) Value);
 
 impl Schema {
-    /// Everything in which a value is not as the schema says, with the path to it.
+    /// Returns every violation of the schema, with its path.
     pub(super) fn problems(&self, value: &Value) -> Vec<String> {
         self.hold(&self.0, value, "")
     }
 
     fn hold(&self, schema: &Value, value: &Value, path: &str) -> Vec<String> {
-        let words = schema.as_object().expect("a schema").iter();
+        let words = schema.as_object().expect("schema is an object").iter();
         let words = words.filter(|(word, _)| !TALK.contains(&word.as_str()));
         let found = words.flat_map(|(word, wanted)| {
             let kept = match word.as_str() {
                 "$ref" => {
                     let pointer = wanted.as_str().unwrap().strip_prefix('#').unwrap();
-                    let definition = self.0.pointer(pointer).expect("a definition");
+                    let definition = self.0.pointer(pointer).expect("$ref resolves");
                     return self.hold(definition, value, path);
                 }
                 "properties" => return self.fields(value, path, |key| wanted.get(key)),
@@ -51,13 +51,13 @@ impl Schema {
                 "oneOf" => self.fitting(wanted, value) == 1,
                 _ => keeps(word, wanted, value),
             };
-            let problem = (!kept).then(|| format!("{path}: {value} is against {word} {wanted}"));
+            let problem = (!kept).then(|| format!("{path}: {value} violates {word} {wanted}"));
             problem.into_iter().collect()
         });
         found.collect()
     }
 
-    /// Holds each field that has a schema against it.
+    /// Validates each field for which `schema` returns a schema.
     fn fields<'s>(
         &self,
         value: &Value,
@@ -77,12 +77,13 @@ impl Schema {
     }
 }
 
-/// Whether a value keeps a word that looks at nothing below it. Most say something of one type alone.
+/// Whether a value satisfies a keyword that has no subschemas. Most keywords apply to only one
+/// type.
 fn keeps(word: &str, wanted: &Value, value: &Value) -> bool {
     let items = value.as_array();
     let text = value.as_str();
     match word {
-        "type" => is_of(wanted.as_str().expect("one type"), value),
+        "type" => is_of(wanted.as_str().expect("`type` is a single string"), value),
         "enum" => wanted.as_array().unwrap().contains(value),
         "required" => value.as_object().is_none_or(|fields| {
             let mut wanted = wanted.as_array().unwrap().iter();
@@ -103,7 +104,7 @@ fn keeps(word: &str, wanted: &Value, value: &Value) -> bool {
             text.is_none_or(|it| Regex::new(wanted.as_str().unwrap()).unwrap().is_match(it))
         }
         "format" => text.is_none_or(|it| is_written_as(wanted.as_str().unwrap(), it)),
-        _ => panic!("{word} is no word that this test knows"),
+        _ => panic!("unsupported keyword {word}"),
     }
 }
 
@@ -115,7 +116,7 @@ fn is_of(kind: &str, value: &Value) -> bool {
         "boolean" => value.is_boolean(),
         "integer" => value.is_i64() || value.is_u64(),
         "number" => value.is_number(),
-        _ => panic!("{kind} is no type that this test knows"),
+        _ => panic!("unsupported type {kind}"),
     }
 }
 
@@ -125,7 +126,7 @@ fn is_written_as(format: &str, text: &str) -> bool {
         "uri" => r"^[A-Za-z][A-Za-z0-9+.-]*:[A-Za-z0-9._~:/?#\[\]@!$&'()*+,;=%-]+$",
         "uri-reference" => reference,
         "date-time" => r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$",
-        _ => panic!("{format} is no format that this test knows"),
+        _ => panic!("unsupported format {format}"),
     };
     let broken = Regex::new("%(?:[^0-9A-Fa-f]|.[^0-9A-Fa-f]|.?$)").unwrap();
     Regex::new(pattern).unwrap().is_match(text) && !broken.is_match(text)
